@@ -160,7 +160,7 @@ function looksLikeNames({ judul, words, filled }: SampledColumn): boolean {
   )
 }
 
-function hasOwner(heading: string): boolean {
+export function hasOwner(heading: string): boolean {
   return dropOwner(heading) !== splitHeading(heading).join(' ')
 }
 

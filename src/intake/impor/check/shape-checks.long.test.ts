@@ -1,9 +1,12 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { after, beforeEach, test } from 'node:test'
+import { sql } from 'kysely'
 import { berkas, createDesk } from '../../../../test/support/files/berkas.ts'
 import { textOf } from '../../../../test/support/files/berkas-doors.ts'
 import { fieldsOf, findButton } from '../../../../test/support/files/impor.ts'
+import { runAct } from '../../../platform/audit/act.ts'
+import { findBeda } from '../compare/beda-store.ts'
 import { splitPrograms } from '../read/values/received-programs.ts'
 import { readDisabilitas } from '../read/values/disability-words.ts'
 
@@ -40,6 +43,7 @@ async function open(door: 'register' | 'usulan' | 'desil', sent: Sent, answers: 
     })
   page = (await submit({ ...answers, tampilkan: 'lagi' })).body
   return {
+    impor_id,
     text: () => textOf(page),
     placeOf: (name: string) =>
       Number(
@@ -50,6 +54,9 @@ async function open(door: 'register' | 'usulan' | 'desil', sent: Sent, answers: 
     count: (state: string) => page.split(`<li class="${state}"`).length - 1,
     async press(label: RegExp) {
       page = (await submit({ jawab: findButton(page, label) })).body
+    },
+    async choose(more: Answers) {
+      page = (await submit({ ...more, tampilkan: 'lagi' })).body
     },
     async store() {
       const { statusCode, body } = await submit({})
@@ -305,11 +312,11 @@ test('unread columns that may hold a fact share one line, and a press reads one'
   })
   const file = csv('noKK,nik,namaLengkap,alamat,daerah,pend_kk,pend_ditempuh', ...rows)
   const sheet = await open('register', file, { kode_desa: '3302162010' })
-  assert.match(sheet.text(), /Tidak dibaca: "pend_kk", "pend_ditempuh", "daerah"/)
+  assert.match(sheet.text(), /Perlu dijawab: Dusun belum dibaca.*Tidak dibaca: "pend_kk", "pend_ditempuh"\./)
   assert.equal(sheet.count('perhatikan'), 1)
   await sheet.press(/^Baca "daerah" sebagai Dusun/)
-  assert.equal(sheet.placeOf('dusun'), 4)
-  assert.match(sheet.text(), /Tidak dibaca: "pend_kk", "pend_ditempuh"\./)
+  await sheet.press(/^Baca "pend_kk" sebagai Pendidikan/)
+  assert.deepEqual([sheet.placeOf('dusun'), sheet.placeOf('pendidikan'), sheet.count('gagal')], [4, 5, 0])
 })
 
 const VILLAGE = { kode_desa: '3302162010' }
@@ -496,4 +503,126 @@ test('"NIK KK" beside a NIK is the card unless it may be a head’s NIK, and "be
   const baby = (await desk.stored(BANYUMAS)).find(({ nama_lengkap }) => nama_lengkap === 'Bayi Wirya')
   assert.equal(baby?.nik ?? null, null)
   assert.equal(baby?.no_kk, '3302160103150011')
+})
+
+const peopleOf = async (family: string) =>
+  (await desk.stored(BANYUMAS)).filter(({ nama_lengkap }) => nama_lengkap.endsWith(family))
+
+test('hamlets that are named like villages put nobody into those', async () => {
+  const listOf = (...places: string[]): Sent => csv('NIK,Nama,Daerah', ...rowsOf(1200, 'Dukuh', ...places))
+  const villages = await open('register', listOf('Krajan', 'Cikawung', 'Krajan'))
+  assert.deepEqual([villages.count('gagal'), villages.placeOf('nama_desa')], [0, 2])
+  const sheet = await open('register', listOf('Krajan', 'Kalisari', 'Krajan'))
+  assert.match(sheet.text(), /Perlu dijawab: Dusun belum dibaca.*Semua 3 Perlu dilihat 3/)
+  await sheet.press(/^Baca "Daerah" sebagai Dusun/)
+  await sheet.choose(VILLAGE)
+  await sheet.store()
+  const homes = (await peopleOf('Dukuh')).map(({ kode_desa, alamat }) => `${kode_desa} ${alamat}`)
+  assert.match(homes.join(), /^3302162010 .*Kalisari,3302162010 .*Krajan,3302162010 .*Krajan$/)
+})
+
+test('hamlets under any heading wait for a press, and other facts of residents do not', async () => {
+  const openWith = (head: string, ...rests: string[]) =>
+    open('register', csv(`NIK,Nama,${head}`, ...rowsOf(1210, 'Jaga', ...rests)), VILLAGE)
+  for (const [head = '', ...rests] of [
+    ['Jaga', 'Jaga 1', 'Jaga II', 'Jaga 1'],
+    ['Letak', 'Dusun Manis', 'Kampung Baru', 'Dusun Manis'],
+  ]) {
+    const sheet = await openWith(head, ...rests)
+    await sheet.press(/^Baca .* sebagai Dusun/)
+    assert.deepEqual([sheet.placeOf('dusun'), sheet.count('gagal')], [2, 0], head)
+  }
+  const plain = await openWith('Agama,Nomor RT', 'Islam,1', 'Kristen,2', 'Islam,2')
+  assert.deepEqual([plain.placeOf('rt'), plain.count('gagal')], [3, 0])
+})
+
+test('an unknown relation in several rows waits, and a single slip does not', async () => {
+  const openWith = (first: number, ...relations: string[]) => {
+    const rests = relations.map((one, n) => `33021615031${first}${n >> 1},${one}`)
+    return open('register', csv('NIK,Nama,No KK,SHDK', ...rowsOf(first, `Rabi${first}`, ...rests)), VILLAGE)
+  }
+  const slip = await openWith(1220, 'Kepala Keluarga', 'Aank', 'Kepala Keluarga', 'Anak')
+  assert.deepEqual([slip.count('gagal'), slip.count('perhatikan')], [0, 1])
+  const sheet = await openWith(1230, 'Kepala Keluarga', 'Momongan', 'Kepala Keluarga', 'Momongan')
+  assert.match(sheet.text(), /Perlu dijawab: Kata yang belum dikenal: "Momongan".*Perlu dilihat 2/)
+  await sheet.press(/^"Momongan": anak/)
+  await sheet.store()
+  assert.deepEqual((await peopleOf('Rabi1230')).map(({ hubungan }) => hubungan).toSorted(), [1, 1, 4, 4])
+  const kept = await openWith(1240, 'Kepala Keluarga', 'Anggota Lama', 'Kepala Keluarga', 'Anggota Lama')
+  await kept.press(/simpan tanpa hubungan keluarga/)
+  await kept.store()
+  assert.equal((await peopleOf('Rabi1240')).length, 4)
+  const next = await openWith(1250, 'Kepala Keluarga', 'Anggota Lama', 'Kepala Keluarga', 'Anggota Lama')
+  assert.equal(next.count('gagal'), 0)
+})
+
+test('a column that ticks the heads of families is read', async () => {
+  const rests = ['Ya', 'Tidak', 'Ya', 'Tidak'].map((tick, n) => `330216150312077${n >> 1},${tick}`)
+  const file = csv('NIK,Nama,No KK,Kepala Keluarga', ...rowsOf(1260, 'Sirah', ...rests))
+  await (await open('register', file, VILLAGE)).store()
+  const heads = (await peopleOf('Sirah')).map(({ nama_lengkap, hubungan }) => `${nama_lengkap[0]}${hubungan}`)
+  assert.deepEqual(heads, ['Dnull', 'Rnull', 'S1', 'T1'])
+})
+
+test('one press gives several unknown statuses their meanings', async () => {
+  const rows = rowsOf(1270, 'Lawang', 'aktif', 'masuk', 'keluar', 'meninggal', 'aktif', 'aktif')
+  const sheet = await open('register', csv('NIK,Nama,Status', ...rows), VILLAGE)
+  await sheet.press(/^"masuk": hidup; "keluar": pindah/)
+  assert.doesNotMatch(sheet.text(), /menunggu/)
+  await sheet.store()
+  assert.deepEqual(await aidOf('Lawang'), ['Darsih ', 'Kasiyem ', 'Satem ', 'Suwarti '])
+})
+
+test('the new person of a list whose others live in one village lives there too, and no signer or total is a person', async () => {
+  const rows = rowsOf(1280, 'Tangga', '1', '1', '2', '2', '3', '3')
+  await register(csv('nik,nama_lengkap,rt,kode_desa', ...rows.slice(1).map((row) => `${row},3302162011`)))
+  const foot = [
+    'Ringkasan,Total: 6 orang,,',
+    ',Mengetahui,,',
+    ',Wali Nagari,,"Operator,"',
+    ',,Tugiyo Tangga,Sarno',
+  ]
+  const sheet = await openRecipients(
+    csv('No,NIK,Nama,RT', ...rows.map((row, n) => `${n + 1},${row}`), ...foot),
+  )
+  assert.match(sheet.text(), /Desa orang baru.*Semua 6 /)
+  await sheet.store()
+  const stored = (await peopleOf('Tangga')).map(({ kode_desa, bantuan }) => `${kode_desa} ${bantuan.join()}`)
+  assert.deepEqual(stored, Array(6).fill('3302162011 PKH'))
+  const half = await openRecipients(csv('NIK,Nama,RT', ...rows, ...rowsOf(1290, 'Anyar', '1', '1', '1')))
+  assert.match(half.text(), /Perlu dijawab: 3 orang belum cocok/)
+})
+
+test('a list of moves keeps their days, and the villages that they went to hold nobody unasked', async () => {
+  const known = rowsOf(1300, 'Lunga', '3302162012', '3302162012')
+  await register(csv('nik,nama_lengkap,kode_desa', ...known))
+  const rows = rowsOf(1300, 'Lunga', 'Kober,07/09/2026', 'Dukuhturi,18/09/2026')
+  const sheet = await open('register', csv('NIK,Nama,Kelurahan,Tanggal Pindah', ...rows), {}, 'pergi')
+  assert.match(sheet.text(), /Perlu dijawab: Desanya belum diketahui: "Dukuhturi/)
+  await sheet.press(/^Kolom itu bukan tempat tinggal/)
+  assert.deepEqual([sheet.count('gagal'), sheet.count('perhatikan')], [0, 0])
+  await sheet.store()
+  const found = await runAct(desk.deps, await desk.officer('verifikator', BANYUMAS), (act) =>
+    findBeda(act, sql`b.impor_id = ${sheet.impor_id} order by b.baris`),
+  )
+  const events = found.map(({ hal, menjadi }) => `${hal} ${menjadi.tanggal_pindah}`)
+  assert.deepEqual(events, ['pindah 2026-09-07', 'pindah 2026-09-18'])
+})
+
+test('the proposer is not proposed in place of the person, and words are no telephone', async () => {
+  const rows = GIVEN.map((nama, n) => `${nama} Usul,${GIVEN[5 - n]} Kadus,${nik(1310 + n)},Petani`)
+  const sheet = await open('usulan', csv('Nama,Pengusul,NIK Pengusul,Nomor Handphone', ...rows), VILLAGE)
+  assert.deepEqual(['nama_lengkap', 'nik', 'telepon'].map(sheet.placeOf), [0, Number.NaN, Number.NaN])
+  assert.match(sheet.text(), /Perlu dijawab: 6 nomor 16 angka di kolom "NIK Pengusul" tidak dibaca/)
+})
+
+test('a yes or no beside the kinds of disability is offered only where it says more', async () => {
+  const openWith = (...rests: string[]) =>
+    open(
+      'usulan',
+      csv('NIK,Nama,Status Disabilitas,Jenis Disabilitas', ...rowsOf(1320, 'Netra', ...rests)),
+      VILLAGE,
+    )
+  assert.doesNotMatch((await openWith('Iya,Tuna daksa', 'Tidak,', 'Tidak,')).text(), /Tidak dibaca: /)
+  assert.match((await openWith('Iya,Tuna daksa', 'Iya,', 'Tidak,')).text(), /Tidak dibaca: "Status Dis/)
 })

@@ -7,6 +7,7 @@ import { RECEIVED } from '../../../core/table/vocabulary/column-names.ts'
 import type { Section } from '../read/layout/sections.ts'
 import { isDayOnly } from '../read/layout/susunan.ts'
 import { isGone, listTitleAid, readTitle } from '../read/layout/titles.ts'
+import { readGoneCell } from '../../../core/table/vocabulary/gone-remarks.ts'
 import { isAid } from '../../../core/table/vocabulary/mark-words.ts'
 import type { Asking } from './ask-impor.ts'
 import { askDaftar, askSections, PLAIN, suggest } from './ask-sections.ts'
@@ -67,7 +68,8 @@ function guessDaftar(asking: Asking): string | null {
   if (jenis === 'pergi') {
     const isByRow = kolom.includes('status_dasar') || kolom.includes('tanggal_meninggal')
     if (isGone(subject)) return subject
-    if (datesEveryDeath(asking)) return 'meninggal'
+    const dated = findDatedEvent(asking)
+    if (dated) return dated
     return isByRow || account.doubts?.remarked.length || subjects.some(isGone) ? 'pergi' : null
   }
   if (jenis !== 'penerima') return subject === 'usulan' || subject === 'pembayaran' ? PLAIN.register : null
@@ -85,13 +87,14 @@ function guessDaftar(asking: Asking): string | null {
   return listTitleAid(title).length === 0 ? findColumnAid(asking) : null
 }
 
-/** Every row has a day under a heading that speaks of death, and nothing else says what happened. */
-function datesEveryDeath({ susunan, columns, guess }: Asking): boolean {
+/** Every row has a day under a heading that speaks of a death or a move, and nothing else says what happened. */
+function findDatedEvent({ susunan, columns, guess }: Asking): string | null {
   const at = susunan.kolom.indexOf('tanggal_meninggal')
   const days = guess.columns[at]
-  if (!days || !isDayOnly(susunan) || susunan.kolom.includes('status_dasar')) return false
+  if (!days || !isDayOnly(susunan) || susunan.kolom.includes('status_dasar')) return null
   const isWhole = days.filled.length === columns[at]?.rows && !columns[at]?.isSample
-  return isWhole && !guess.isOthers[at] && readTitle(days.judul) === 'meninggal'
+  const event = readGoneCell(days.filled[0], days.judul) === 'pindah' ? 'pindah' : readTitle(days.judul)
+  return isWhole && !guess.isOthers[at] && (event === 'meninggal' || event === 'pindah') ? event : null
 }
 
 function guessSection({ subject, text, baris }: Section, { susunan, account }: Asking): string {

@@ -7,7 +7,7 @@ import { holdsNames } from '../../../core/table/table-likeness.ts'
 import { isNameHeading, namesOther } from '../../../core/table/table-relatives.ts'
 import { surveyFile, type Waiting } from '../account/survey-file.ts'
 import { isSameName } from '../compare/judge-person.ts'
-import { hasHomes, hasPlace, villageOf } from '../read/layout/susunan.ts'
+import { hasHomes, hasPlace, type Susunan, villageOf } from '../read/layout/susunan.ts'
 import { MOST_PEOPLE } from '../read/tally.ts'
 import type { ImporRun } from '../store/impor-run.ts'
 import type { Impor } from '../store/impor-store.ts'
@@ -17,6 +17,8 @@ import { fillSheet, isCounted } from './fill-sheet.ts'
 import { findSeenHolders, readUnplaced, withHomes } from './find-homes.ts'
 
 const NAMES = 'kolom.nama_lengkap'
+const LEAST_NEIGHBOURS = 5
+const KNOWN_FOR_EACH_NEW = 3
 
 /** `fillSheet`, with what the register knows of the file's people: which columns have their NIKs and names, and where they live. */
 export async function fillRegistered(run: ImporRun, impor: Impor, said: Waiting): Promise<Waiting> {
@@ -31,12 +33,25 @@ export async function fillRegistered(run: ImporRun, impor: Impor, said: Waiting)
   const { desa_tercatat: before = {}, ...bare } = filled.susunan
   const arranged = { ...impor, susunan: bare, kamus: filled.kamus }
   const surveyed = isCounted(filled) ? MOST_PEOPLE : (filled.account.rows.isi ?? 0)
-  const susunan = needsHomes(impor, filled)
+  const susunan: Susunan = needsHomes(impor, filled)
     ? await withHomes(run, arranged, readUnplaced(run, arranged, filled.layout), surveyed)
     : bare
-  const placed: Waiting = { ...filled, susunan }
-  const isSame = isDeepStrictEqual(placed.susunan.desa_tercatat ?? {}, before)
+  const kode_desa = isNew ? findSharedHome({ ...filled, susunan }) : ''
+  const homed = kode_desa ? { ...susunan, kode_desa, jawaban: { ...susunan.jawaban, kode_desa } } : susunan
+  const placed: Waiting = { ...filled, susunan: homed }
+  const isSame = !kode_desa && isDeepStrictEqual(susunan.desa_tercatat ?? {}, before)
   return isSame || isCounted(filled) ? placed : surveyFile(placed, sender)
+}
+
+/** A list whose known people all live in one village is that village's, and so are its few new people. */
+function findSharedHome({ susunan, account }: Waiting): string {
+  const [only, other] = Object.entries(susunan.desa_tercatat ?? {})
+  if (!only || other) return ''
+  const [kode_desa, known] = only
+  const others = (account.rows.isi ?? 0) - known.length
+  const isOpen = account.isWhole && susunan.kode_desa === '' && account.villages.length === 0
+  const isMost = known.length >= LEAST_NEIGHBOURS && known.length >= others * KNOWN_FOR_EACH_NEW
+  return isOpen && others > 0 && isMost ? kode_desa : ''
 }
 
 function needsHomes({ tujuan, tahap, kode_wilayah }: Impor, { susunan, account }: Waiting): boolean {

@@ -10,7 +10,7 @@ import {
   type ShapedSheet,
 } from '../../../core/table/checks/doubt-shapes.ts'
 import { listShapeChecks, noteRecalled } from '../../../core/table/checks/list-shape-checks.ts'
-import { markAnswers, recallLeftOut } from '../../../core/table/checks/remember-checks.ts'
+import { isRecalled, markAnswers, recallLeftOut } from '../../../core/table/checks/remember-checks.ts'
 import { DISMISSED } from '../../../core/table/checks/row-checks.ts'
 import {
   formatShapeHolds,
@@ -18,6 +18,7 @@ import {
   SHAPE_ANSWER,
   type ShapeHold,
   UNDECIDED,
+  UNKNOWN,
 } from '../../../core/table/checks/shape-holds.ts'
 import { columnLabel } from '../../../core/table/vocabulary/column-names.ts'
 import { isAid } from '../../../core/table/vocabulary/mark-words.ts'
@@ -33,6 +34,7 @@ import type { Asking } from './ask-impor.ts'
 import { PLAIN } from './ask-sections.ts'
 import { listDividingColumns } from './dividing-columns.ts'
 import { isCounted, toAsking } from './fill-sheet.ts'
+import { findHamletColumns } from './find-hamlets.ts'
 import { recallAnswers } from './recall-answers.ts'
 import { fillValues, listColumns } from './fill-values.ts'
 import { speaksPlainlyAgainst } from '../../../core/table/table-titles.ts'
@@ -41,6 +43,8 @@ import { speaksPlainlyAgainst } from '../../../core/table/table-titles.ts'
 const MOST_UNDOUBTED = 20
 /** So many proposals are most of a village of which the register knows too few. */
 const SMALL_VILLAGE = 300
+/** A rarer word is a slip, which gets a finding. */
+const SHARE_OF_A_HABIT = 0.05
 const BOTH_WARDS = /^(rt\W*)?\d{1,3}\W{1,3}rw\W*\d{1,3}$|^0\d{1,2} ?\/ ?0\d{1,2}$/i
 const WARD = /^(r[tw]\W*\d{1,3}|0\d{1,2})$/i
 const IN_ADDRESS = /\p{L}.{0,200}\brt\W{0,3}\d{1,3}\D{1,6}\d/iu
@@ -70,7 +74,8 @@ function doubtShapes(asking: Asking): ShapeHold[] {
     dividing.length > 0 || columns.some((one) => one.words.some(({ text }) => isAgainst(one, text)))
   return [
     ...doubtPairs(sheet),
-    ...doubtLacking(sheet, listLackingWards(asking)),
+    ...doubtAddress(sheet, asking),
+    ...doubtRelations(sheet, asking),
     ...(isDoubted ? doubtValues(sheet, { dividing, fields: fillValues(asking), isAgainst }) : []),
     ...(isListOfAid || tujuan === 'usulan' ? listUndecided(asking) : []),
   ]
@@ -87,13 +92,34 @@ function listUndecided(asking: Asking): ShapeHold[] {
 }
 
 /** Only lists of residents and proposals are where an address comes from. */
-function listLackingWards({ susunan: { kolom, jenis, jawaban }, tujuan, columns }: Asking): LackingColumn[] {
-  const isPlain = tujuan === 'usulan' || (!jenis && (jawaban?.[DAFTAR] || PLAIN[tujuan]) === PLAIN.register)
+function doubtAddress(sheet: ShapedSheet, asking: Asking): ShapeHold[] {
+  const { susunan, tujuan } = asking
+  const isOfResidents = !susunan.jenis && (susunan.jawaban?.[DAFTAR] || PLAIN[tujuan]) === PLAIN.register
+  const wards = tujuan === 'usulan' || isOfResidents ? doubtLacking(sheet, listLackingWards(asking)) : []
+  const columns = findHamletColumns(asking)
+    .filter(({ place, sebagai }) => (isOfResidents || sebagai) && wards.every((one) => one.place !== place))
+    .map((one) => ({ ...one, sebagai: '' }))
+  return [...wards, ...doubtLacking({ ...sheet, columns }, [{ names: ['dusun'], fits: () => true }])]
+}
+
+/** An unknown word that many rows have is the office's own, and without it their families lack a head or a spouse. */
+function doubtRelations({ columns, said, recalled }: ShapedSheet, { account }: Asking): ShapeHold[] {
+  const column = columns.find(({ sebagai }) => sebagai === 'hubungan_keluarga')
+  if (!column || said[SHAPE_ANSWER.statuses] === DISMISSED) return []
+  const least = Math.max(2, column.rows * SHARE_OF_A_HABIT)
+  return account.words
+    .filter(({ kolom, kata, jumlah }) => kolom === column.sebagai && jumlah >= least && /\p{L}/u.test(kata))
+    .map(({ kata }) => hashWord(kata))
+    .filter((hash) => !isRecalled(recalled, column, hash))
+    .map((hash) => ({ check: 'isi', place: column.place, about: [hash, UNKNOWN] }))
+}
+
+function listLackingWards({ susunan: { kolom }, columns }: Asking): LackingColumn[] {
   const address = columns.find(({ sebagai }) => sebagai === 'alamat')
   const hasWards =
     kolom.some((one) => /^(rt|rw|rt_rw)$/.test(one)) ||
     address?.words.some(({ text }) => /\brt\W*\d/i.test(text))
-  if (!isPlain || hasWards) return []
+  if (hasWards) return []
   return [
     { names: ['rt_rw'], fits: (text) => BOTH_WARDS.test(text) },
     { names: ['rt', 'rw'], fits: (text) => WARD.test(text) },

@@ -17,6 +17,7 @@ import { PLAIN } from './ask-sections.ts'
 import { listDoubtedColumns } from './fill-columns.ts'
 import { fillEmpty } from './fill-empty.ts'
 import { fillFamilies } from './fill-families.ts'
+import { fillHeadMarks } from './fill-head-marks.ts'
 import { fillList } from './fill-list.ts'
 import { withProgramColumn } from './fill-program.ts'
 import { fillHeads, fillTwins } from './fill-twins.ts'
@@ -79,6 +80,7 @@ function guessColumns(asking: Asking): TableAnswers {
     ...fillTwins(asking),
     ...Object.fromEntries(answers),
     ...fillEmpty(asking),
+    ...fillHeadMarks(asking),
     ...asking.susunan.jawaban,
   }
 }

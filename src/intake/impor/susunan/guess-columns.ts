@@ -1,10 +1,10 @@
 import type { FoundLayout } from '../../../platform/lib/formats/table/named-layout.ts'
 import { isSixteenDigits, readDigits } from '../../../platform/lib/fields/nik.ts'
-import { isNoCard } from '../../../core/table/checks/pair-columns.ts'
+import { hasOwner, isNoCard, roleOf } from '../../../core/table/checks/pair-columns.ts'
 import { headingKey } from '../../../platform/lib/formats/table/table-head.ts'
 import { wordKey } from '../../../core/penduduk/cells/cell.ts'
 import { OFFICE_LAYOUT } from '../../../core/table/draft-layout.ts'
-import { isPersonal } from '../../../core/table/table-relatives.ts'
+import { isPersonal, namesOther } from '../../../core/table/table-relatives.ts'
 import {
   ADDED_UP,
   BIRTH_PARTS,
@@ -222,6 +222,7 @@ function takeUnnamed(taken: Taken): void {
     const meaning = column.meaning(byCells, columns[kolom.indexOf('nik')])
     // the head's NIK is repeated like a card's number, and a parent sheet says nothing about one member
     if (column.judul.endsWith(ON_PARENT) || (meaning === 'no_kk' && /\bnik|ktp/i.test(column.judul))) continue
+    if (meaning === 'nik' && isOfOther(column, taken)) continue
     if (meaning !== 'tempat_tanggal_lahir' || !kolom.includes('tanggal_lahir')) taken.take(n, meaning, 'isi')
   }
   if (hasPlace(kolom) || !context.placeKind || !context.choices.includes('nama_desa')) return
@@ -230,6 +231,12 @@ function takeUnnamed(taken: Taken): void {
     context.placeKind,
   )
   if (villages) taken.take(columns.indexOf(villages), 'nama_desa', 'isi')
+}
+
+/** "NIK Pengusul" beside the row's own name. */
+function isOfOther({ judul }: Column, { columns, kolom }: Taken): boolean {
+  const names = columns[kolom.indexOf('nama_lengkap')]
+  return names !== undefined && namesOther(judul) && !hasOwner(judul) && roleOf(judul) !== roleOf(names.judul)
 }
 
 /** What each heading says, unless its cells say otherwise. Our own names hold, except for long numbers in a text. */

@@ -1,5 +1,6 @@
 import { judgeDateOrder } from '../../../platform/lib/formats/table/cell-values.ts'
 import { isBirthOf } from '../../../core/table/checks/pair-columns.ts'
+import { SAMPLE } from '../../../core/table/table-layout.ts'
 import { isDay } from '../read/check-rows.ts'
 import type { Layout } from '../read/layout/lay-out.ts'
 import { titleOf } from '../read/layout/sheet-rows.ts'
@@ -44,11 +45,35 @@ export function withDaysOfDeath(susunan: Susunan, layout: Layout, columns: reado
   })
   // under "Meninggal" or "Pindah" the date is the news itself, which reading it as a mere day would lose
   const newsOf = (at: number) => readGoneCell(columns[at]?.filled[0], headings[at])
-  const kolom_hari = dated.filter((at) => !['meninggal', 'pindah'].includes(newsOf(at) ?? ''))
+  const moves = dated.filter((at) => newsOf(at) === 'pindah' && datesEveryRow(at, susunan, layout, columns))
+  const kolom_hari = dated.filter(
+    (at) => moves.includes(at) || !['meninggal', 'pindah'].includes(newsOf(at) ?? ''),
+  )
   const deaths = dated.filter((at) => newsOf(at) === 'meninggal')
   const ofDead = kolom_hari.filter((at) => isOnlyForDead(at, columns, headings))
-  const [only = -1] = [deaths, kolom_hari, ofDead].find(({ length }) => length === 1) ?? []
+  const [only = -1] = [deaths, moves, kolom_hari, ofDead].find(({ length }) => length === 1) ?? []
   return { ...susunan, urutan, kolom_hari, kolom: only < 0 ? kolom : kolom.with(only, 'tanggal_meninggal') }
+}
+
+/** Then it is a list of moves, and no row needs that column for its news. */
+function datesEveryRow(
+  at: number,
+  { jenis, kolom }: Susunan,
+  layout: Layout,
+  columns: readonly Column[],
+): boolean {
+  const isWhole = layout.sheets.every(({ sample }) => sample.length < SAMPLE)
+  const namesEvents = columns.some(
+    ({ distinct, judul }, n) =>
+      n !== at && distinct.some((cell) => readGoneCell(cell, judul) === 'meninggal'),
+  )
+  return (
+    jenis === 'pergi' &&
+    isWhole &&
+    !namesEvents &&
+    !kolom.includes('status_dasar') &&
+    (columns[at]?.cells.every(isDay) ?? false)
+  )
 }
 
 /** A book of changes may have a column of days for each kind of event. */

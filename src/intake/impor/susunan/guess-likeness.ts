@@ -41,7 +41,9 @@ export function findLikeness(
   const heading = words.join(' ')
   if (filled.length === 0 || COUNTED.test(heading)) return []
   const cells = [...new Set(filled)]
-  const names = findNames<Kolom>(words, (run) => (DISABILITY.test(run) ? 'disabilitas' : findKolom(run)))
+  const names = findNames<Kolom>(words, (run) =>
+    DISABILITY.test(run) ? 'disabilitas' : findKolom(run) || findKolom(run.replace(/^nomor/, 'no')),
+  )
   const named = [...Map.groupBy(names, ({ kolom }) => kolom)].flatMap(([kolom, runs]): Likeness[] => {
     const isIdle = (word: string): boolean =>
       FILLER.test(word) || (isWordColumn(kolom) && OF_WORDS.test(word)) || (isAid(kolom) && OF_AID.test(word))

@@ -1,10 +1,13 @@
 import type { SheetCheck } from '../../../platform/lib/formats/table/sheet.ts'
 import { say } from '../../../platform/lib/language.ts'
+import { listShapeHolds } from '../../../core/table/checks/shape-holds.ts'
 import { quoteWords } from '../../../core/table/table-choose.ts'
 import { findPlaceKind, textOf } from '../../../core/table/table-titles.ts'
+import { PLACES } from '../../../core/table/vocabulary/column-names.ts'
 import { placeWords } from '../../../core/wilayah/place-name.ts'
 import type { NamedPlace } from '../../../core/wilayah/village-by-name.ts'
 import { tellDesa } from '../account/tell-account.ts'
+import { DAFTAR } from '../read/layout/sections.ts'
 import { listNamedPlaces } from '../read/layout/titles.ts'
 import type { Asking } from './ask-impor.ts'
 import { leadingFinder } from './fill-village.ts'
@@ -18,7 +21,13 @@ const OFFICE_ADDRESS = /^(alamat|jl|jalan)\b/i
 export function noteOtherVillage(asking: Asking): SheetCheck[] {
   const { account, wilayah, kode_wilayah, tujuan } = asking
   const used = account.villages.map(({ kode_desa }) => kode_desa).filter((kode) => wilayah.nama(kode))
-  if (tujuan === 'desil' || !used[0] || (!account.isWhole && used.length > 1)) return []
+  if (
+    tujuan === 'desil' ||
+    asking.susunan.jawaban?.[DAFTAR] === 'pindah' ||
+    !used[0] ||
+    (!account.isWhole && used.length > 1)
+  )
+    return []
   const region = kode_wilayah.length < 4 ? used[0].slice(0, 4) : kode_wilayah
   const [findDesa, kindOf] = [leadingFinder({ ...asking, kode_wilayah: region }), placeKinds(wilayah, region)]
   const usedNames = used.map((kode) => placeWords(wilayah.nama(kode)).join(''))
@@ -45,6 +54,20 @@ function listSaidVillages({ layout, susunan, columns, guess }: Asking): NamedPla
     .filter(({ place, sebagai }) => !sebagai && layout.names[place] === 'nama_desa' && !guess.isOthers[place])
     .flatMap(({ words }) => words.map(({ text }) => ({ desa: text, kecamatan: '', kabkota: '' })))
   return [...titles.flatMap(listNamedPlaces), ...cells]
+}
+
+/** Rows wait whose village is none that we know. In a list of moves it may be where they went. */
+export function checkUnknownVillages({ account, susunan }: Asking): SheetCheck[] {
+  const column = susunan.kolom.indexOf('nama_desa')
+  // another check asks whether the column holds villages at all
+  const isAsked = listShapeHolds(susunan.jawaban ?? {}).some(
+    (one) => one.check === 'kolom' && one.place === column,
+  )
+  if (column < 0 || account.places.length === 0 || isAsked) return []
+  const unread = susunan.kolom.flatMap((one, n) => (PLACES.includes(one) ? [[`kolom.${n}`, '']] : []))
+  const buttons = [{ label: say('isi_lembar.desa_asing.bukan'), sets: Object.fromEntries(unread) }]
+  const text = say('isi_lembar.desa_asing', { kata: quote(account.places.map(({ kata }) => kata)) })
+  return [{ state: 'gagal', text, column, buttons }]
 }
 
 /** A hamlet above its rows goes into no address, unless it is part of a family's block. */

@@ -2,10 +2,8 @@ import type { SheetCheck } from '../../../platform/lib/formats/table/sheet.ts'
 import type { ChosenColumn } from '../../../platform/lib/formats/table/table-reading.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { readOptionalCell } from '../../../core/penduduk/cells/cell.ts'
-import { sampleColumns } from '../../../core/table/checks/pair-columns.ts'
 import { listShapeHolds } from '../../../core/table/checks/shape-holds.ts'
 import { sumRows, tellColumn } from '../../../core/table/table-choose.ts'
-import { isAddress } from '../../../core/table/table-relatives.ts'
 import { ADDED_UP, columnLabel } from '../../../core/table/vocabulary/column-names.ts'
 import type { Asking } from './ask-impor.ts'
 
@@ -19,7 +17,7 @@ export interface UnreadOffer {
 
 /** One line for all unread columns that seem to hold a fact, with a button for each. */
 export function offerUnreadColumns(asking: Asking, likely: readonly UnreadOffer[]): SheetCheck[] {
-  const places = [...findSecondAddresses(asking), ...findUnreadHamlets(asking)].filter(({ column }) =>
+  const places = findSecondAddresses(asking).filter(({ column }) =>
     likely.every((one) => one.column.place !== column.place),
   )
   // a red check has the same button
@@ -55,23 +53,4 @@ function findSecondAddresses({ columns, guess }: Asking): UnreadOffer[] {
     .filter(({ sebagai, judul, place }) => sebagai === '' && /^alamat/i.test(judul) && !guess.isOthers[place])
     .filter((column) => read.every((one) => countFilled(one) < one.rows) && countFilled(column) > 0)
     .map((column) => ({ column, as: 'alamat', mayBeOthers: false }))
-}
-
-/** A text beside the address that families share, and that differs between them, is usually the hamlet. */
-function findUnreadHamlets({ layout, susunan, columns, guess, tujuan }: Asking): UnreadOffer[] {
-  const { kolom } = susunan
-  if (tujuan === 'desil' || kolom.includes('dusun')) return []
-  const sample = sampleColumns(layout, kolom)
-  const cards = sample.find(({ sebagai }) => sebagai === 'no_kk')?.cells ?? []
-  if (new Set(cards).size === cards.length) return []
-  return columns.flatMap((column): UnreadOffer | [] => {
-    const { place, sebagai, judul, words } = column
-    if (/^alamat|status/i.test(judul)) return []
-    const isOpen = sebagai === '' && guess.clues[place] !== 'layout' && !layout.names[place]
-    const isBeside = [place - 1, place + 1].some((n) => isAddress(kolom[n] ?? ''))
-    const isText = words.length > 1 && words.every(({ text }) => /\p{L}{3}/u.test(text))
-    const homes = new Set(sample[place]?.cells?.map((cell, n) => `${cards[n]} ${cell}`))
-    const isShared = homes.size === new Set(cards).size
-    return isOpen && isBeside && isText && isShared ? { column, as: 'dusun', mayBeOthers: false } : []
-  })
 }

@@ -1,8 +1,9 @@
 import { readDateCell } from '../../../platform/lib/formats/table/cell-values.ts'
 import type { SheetCheck } from '../../../platform/lib/formats/table/sheet.ts'
 import { say } from '../../../platform/lib/language.ts'
+import { saysNone } from '../../../core/penduduk/cells/cell.ts'
 import { formatValues } from '../../../core/table/sheet-values.ts'
-import { quoteWords, tellColumn } from '../../../core/table/table-choose.ts'
+import { quoteWords, sumRows, tellColumn } from '../../../core/table/table-choose.ts'
 import { formatNote } from '../../../core/table/table-row-notes.ts'
 import { tellMeaning, tellSection } from '../account/tell-account.ts'
 import { GUARD } from '../read/guard-answers.ts'
@@ -10,18 +11,17 @@ import { columnLabel, PLACES, RECEIVED } from '../../../core/table/vocabulary/co
 import { DAFTAR } from '../read/layout/sections.ts'
 import { titleOf } from '../read/layout/sheet-rows.ts'
 import { isGone, readTitle } from '../read/layout/titles.ts'
-import { AID_COLUMNS, isAid } from '../../../core/table/vocabulary/mark-words.ts'
+import { AID_COLUMNS, isAid, readAidMark } from '../../../core/table/vocabulary/mark-words.ts'
 import { splitPrograms } from '../read/values/received-programs.ts'
-import { choicesOf } from '../read/values/words.ts'
-import { wordField } from './apply-answers.ts'
 import type { Asking } from './ask-impor.ts'
 import { askRelations } from './ask-relations.ts'
 import { askDaftar, askSections, PLAIN, suggest } from './ask-sections.ts'
+import { checkHeldWords, listHeldWords } from './check-held-words.ts'
 import { isMostly } from './column.ts'
 import { isAboutAid, listDoubtedColumns } from './fill-columns.ts'
 import { fillList } from './fill-list.ts'
 import { isMeasure } from './dividing-columns.ts'
-import { noteHamletTitles, noteOtherVillage } from './note-places.ts'
+import { checkUnknownVillages, noteHamletTitles, noteOtherVillage } from './note-places.ts'
 import { offerUnreadColumns, type UnreadOffer } from './offer-unread.ts'
 import { findRow, listProgramFields } from './sheet-fields.ts'
 import { listValues } from '../../../core/table/table-splits.ts'
@@ -34,14 +34,13 @@ import { listSheetAid, proposesByRow } from './fill-program.ts'
 type Notice = Omit<SheetCheck, 'state'> & Partial<Pick<SheetCheck, 'state'>>
 
 const MOST_QUOTED = 8
-/** The next words get their buttons once these are answered. */
-const MOST_ANSWERED = 3
 const LONGEST_QUOTE = 100
 
 /** The doubtful guesses, whose fields may be off the screen. Only the red ones hold rows. */
 export function listSheetNotices(asking: Asking): SheetCheck[] {
   const warnings = [
-    checkStatuses,
+    checkHeldWords,
+    checkUnknownVillages,
     noteWords,
     noteKind,
     noteOtherVillage,
@@ -145,11 +144,13 @@ function noteInsured({ susunan, tujuan, columns }: Asking): Notice[] {
 }
 
 function noteColumns(asking: Asking): Notice[] {
-  const { kolom, jawaban } = asking.susunan
+  const { kolom, jawaban, kata } = asking.susunan
   const offers: UnreadOffer[] = []
   const notices = listDoubtedColumns(asking).flatMap(
     ({ column, doubt: { pilihan }, filled }): Notice | [] => {
       if (kolom[column.place] !== filled) return []
+      // she has given its words their meanings, so it is no guess any more
+      if (filled === 'status_dasar' && Object.keys(kata?.[filled] ?? {}).length > 0) return []
       // the check of values asks about it
       if (isAboutAid(column, asking)) return []
       // a check names the column that dates the deaths
@@ -163,6 +164,7 @@ function noteColumns(asking: Asking): Notice[] {
       if (!filled && isPlace && isOfMove) return []
       // the check of numbers names it
       if (!filled && !column.sebagai && nilai === 'nik' && !kolom.includes('nik')) return []
+      if (!filled && nilai === 'disabilitas' && repeatsKinds(column, asking)) return []
       // it repeats the list's programme in every row
       const isUniform = listValues(column).length === 1
       if (!filled && nilai === jawaban?.[DAFTAR] && isUniform) return []
@@ -188,6 +190,16 @@ function noteColumns(asking: Asking): Notice[] {
     },
   )
   return [...joinGuesses(notices, asking), ...offerUnreadColumns(asking, offers)]
+}
+
+/** A yes or no beside the kinds of disability, with no more yeses than there are kinds. */
+function repeatsKinds({ words }: ChosenColumn, { columns }: Asking): boolean {
+  const countYes = (all: ChosenColumn['words']): number => sumRows(all.filter(({ text }) => !saysNone(text)))
+  const isYesOrNo = words.every(({ text }) => readAidMark('pkh', text) !== null)
+  return (
+    isYesOrNo &&
+    columns.some((one) => one.sebagai === 'disabilitas' && countYes(one.words) >= countYes(words))
+  )
 }
 
 /** The warnings about columns that are read share one line, which leads to the first. */
@@ -258,27 +270,14 @@ function noteNotes({ account, susunan }: Asking): Notice[] {
   return [{ text: say('isi_lembar.catatan', { kata }), row: { sheet: first.sheet ?? 0, baris: first.baris } }]
 }
 
-/** Unlike other unknown words, a status holds its rows. */
-function checkStatuses({ account, susunan }: Asking): Notice[] {
-  const words = account.words.filter(({ kolom }) => kolom === 'status_dasar').map(({ kata }) => kata)
-  if (words.length === 0) return []
-  const buttons = words.slice(0, MOST_ANSWERED).flatMap((kata) =>
-    choicesOf('status_dasar').map(({ value, label }) => ({
-      label: `${quote([kata])}: ${label}`,
-      sets: { [wordField('status_dasar', kata)]: value },
-    })),
-  )
-  const text = say('isi_lembar.kata', { kata: quote(words) })
-  return [{ state: 'gagal', text, column: susunan.kolom.indexOf('status_dasar'), buttons }]
-}
-
 function noteWords(asking: Asking): Notice[] {
   const { account, susunan } = asking
   const programs = listProgramFields(asking).filter(({ jawaban, bawaan }) => (jawaban ?? bawaan) === bawaan)
+  const held = listHeldWords(asking)
   const words = [
     ...programs.map(({ label = '', column = -1 }) => ({ kata: label, column })),
     ...account.words
-      .filter(({ kolom }) => kolom !== 'status_dasar')
+      .filter((one) => !held.includes(one))
       .map(({ kata, kolom }) => ({ kata, column: susunan.kolom.indexOf(kolom) })),
   ]
   const [first] = words

@@ -1,0 +1,72 @@
+import type { SheetButton, SheetCheck } from '../../../platform/lib/formats/table/sheet.ts'
+import { say } from '../../../platform/lib/language.ts'
+import { DISMISSED } from '../../../core/table/checks/row-checks.ts'
+import { isUnknownStatus, listShapeHolds, SHAPE_ANSWER } from '../../../core/table/checks/shape-holds.ts'
+import { quoteWords } from '../../../core/table/table-choose.ts'
+import { speaksAgainst, suggestKind } from '../../../core/table/table-titles.ts'
+import { hashWord } from '../../../core/table/table-words.ts'
+import { isGone, readTitle } from '../read/layout/titles.ts'
+import { choicesOf, type UnknownWord } from '../read/values/words.ts'
+import { wordField } from './apply-answers.ts'
+import type { Asking } from './ask-impor.ts'
+
+const STATUS = 'status_dasar'
+/** The next words get their buttons once these are answered. */
+const MOST_ANSWERED = 3
+const MOST_QUOTED = 8
+
+/** The unknown words whose rows wait: each status, and the relations that the sheet doubts. */
+export function listHeldWords({ account, susunan }: Asking): UnknownWord[] {
+  const hashes = listShapeHolds(susunan.jawaban ?? {}).flatMap((one) =>
+    isUnknownStatus(one) ? one.about : [],
+  )
+  return account.words.filter(
+    ({ kolom, kata }) =>
+      kolom === STATUS || (kolom === 'hubungan_keluarga' && hashes.includes(hashWord(kata))),
+  )
+}
+
+/** A line for each column with such words, with their meanings as buttons. */
+export function checkHeldWords(asking: Asking): SheetCheck[] {
+  return [...Map.groupBy(listHeldWords(asking), ({ kolom }) => kolom)].map(([kolom, words]) => {
+    const kata = quote(...words)
+    const kept = {
+      label: say('isi_lembar.kata.kosong', { kata }),
+      sets: { [SHAPE_ANSWER.statuses]: DISMISSED },
+    }
+    const buttons =
+      kolom === STATUS
+        ? [...offerAllStatuses(words), ...words.slice(0, MOST_ANSWERED).flatMap(offerMeanings)]
+        : [...words.slice(0, 1).flatMap(offerMeanings), kept]
+    const text = say('isi_lembar.kata.menunggu', { kata })
+    return { state: 'gagal', text, column: asking.susunan.kolom.indexOf(kolom), buttons }
+  })
+}
+
+function offerMeanings(word: UnknownWord): SheetButton[] {
+  return choicesOf(word.kolom).flatMap(({ value }) => (value === '-' ? [] : offerMeaning(word, value)))
+}
+
+function offerMeaning(word: UnknownWord, meaning: string): SheetButton {
+  return { label: `${quote(word)}: ${meaning}`, sets: { [wordField(word.kolom, word.kata)]: meaning } }
+}
+
+/** One press for several words: those that speak of a death or a move mean it, and the others that their people are here. */
+function offerAllStatuses(words: readonly UnknownWord[]): SheetButton[] {
+  const each = words.flatMap((word) => {
+    const titled = readTitle(word.kata)
+    if (isGone(titled)) return offerMeaning(word, titled)
+    if (suggestKind(word.kata) === 'pergi') return offerMeaning(word, 'pindah')
+    return speaksAgainst(word.kata) ? [] : offerMeaning(word, 'hidup')
+  })
+  if (each.length < 2 || each.length > MOST_QUOTED) return []
+  const sets = Object.fromEntries(each.flatMap((one) => Object.entries(one.sets)))
+  return [{ label: each.map(({ label }) => label).join('; '), sets }]
+}
+
+function quote(...words: readonly UnknownWord[]): string {
+  return quoteWords(
+    words.map(({ kata, jumlah }) => ({ text: kata, rows: jumlah })),
+    MOST_QUOTED,
+  )
+}
