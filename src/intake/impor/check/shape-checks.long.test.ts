@@ -567,7 +567,7 @@ test('a column that ticks the heads of families is read', async () => {
 test('one press gives several unknown statuses their meanings', async () => {
   const rows = rowsOf(1270, 'Lawang', 'aktif', 'masuk', 'keluar', 'meninggal', 'aktif', 'aktif')
   const sheet = await open('register', csv('NIK,Nama,Status', ...rows), VILLAGE)
-  await sheet.press(/^"masuk": hidup; "keluar": pindah/)
+  await sheet.press(/^"masuk": hidup\. "keluar": pindah/)
   assert.doesNotMatch(sheet.text(), /menunggu/)
   await sheet.store()
   assert.deepEqual(await aidOf('Lawang'), ['Darsih ', 'Kasiyem ', 'Satem ', 'Suwarti '])
@@ -591,6 +591,15 @@ test('the new person of a list whose others live in one village lives there too,
   assert.deepEqual(stored, Array(6).fill('3302162011 PKH'))
   const half = await openRecipients(csv('NIK,Nama,RT', ...rows, ...rowsOf(1290, 'Anyar', '1', '1', '1')))
   assert.match(half.text(), /Perlu dijawab: 3 orang belum cocok/)
+  const others = rows.map((row) => `${row},Jl. Mawar`)
+  for (const far of [
+    `${nik(1299)},Warga Jauh,1,Desa Cikawung RT 2`,
+    '3302204101700001,Warga Jauh,1,Jl. Mawar',
+  ])
+    assert.match(
+      (await openRecipients(csv('NIK,Nama,RT,Alamat', ...others, far))).text(),
+      /1 orang belum cocok/,
+    )
 })
 
 test('a list of moves keeps their days, and the villages that they went to hold nobody unasked', async () => {
@@ -607,12 +616,18 @@ test('a list of moves keeps their days, and the villages that they went to hold 
   )
   const events = found.map(({ hal, menjadi }) => `${hal} ${menjadi.tanggal_pindah}`)
   assert.deepEqual(events, ['pindah 2026-09-07', 'pindah 2026-09-18'])
+  const came = csv(
+    'Daftar Pindah Datang',
+    'NIK,Nama,Tanggal Pindah',
+    ...rows.map((row) => row.replace(/,\w+(?=,\d)/, '')),
+  )
+  assert.doesNotMatch((await open('register', came, {}, 'pergi')).text(), /dilaporkan pindah/)
 })
 
-test('the proposer is not proposed in place of the person, and words are no telephone', async () => {
-  const rows = GIVEN.map((nama, n) => `${nama} Usul,${GIVEN[5 - n]} Kadus,${nik(1310 + n)},Petani`)
-  const sheet = await open('usulan', csv('Nama,Pengusul,NIK Pengusul,Nomor Handphone', ...rows), VILLAGE)
-  assert.deepEqual(['nama_lengkap', 'nik', 'telepon'].map(sheet.placeOf), [0, Number.NaN, Number.NaN])
+test('the proposer is not proposed in place of the person', async () => {
+  const rows = GIVEN.map((nama, n) => `${nama} Usul,${GIVEN[5 - n]} Kadus,${nik(1310 + n)}`)
+  const sheet = await open('usulan', csv('Nama,Pengusul,NIK Pengusul', ...rows), VILLAGE)
+  assert.deepEqual(['nama_lengkap', 'nik'].map(sheet.placeOf), [0, Number.NaN])
   assert.match(sheet.text(), /Perlu dijawab: 6 nomor 16 angka di kolom "NIK Pengusul" tidak dibaca/)
 })
 

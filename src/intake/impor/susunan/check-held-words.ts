@@ -1,11 +1,12 @@
-import type { SheetButton, SheetCheck } from '../../../platform/lib/formats/table/sheet.ts'
+import { joinButtons, type SheetButton, type SheetCheck } from '../../../platform/lib/formats/table/sheet.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { DISMISSED } from '../../../core/table/checks/row-checks.ts'
 import { isUnknownStatus, listShapeHolds, SHAPE_ANSWER } from '../../../core/table/checks/shape-holds.ts'
 import { quoteWords } from '../../../core/table/table-choose.ts'
-import { speaksAgainst, suggestKind } from '../../../core/table/table-titles.ts'
+import { speaksPlainlyAgainst, suggestKind } from '../../../core/table/table-titles.ts'
 import { hashWord } from '../../../core/table/table-words.ts'
-import { isGone, readTitle } from '../read/layout/titles.ts'
+import { saysCame } from '../../../core/table/vocabulary/gone-remarks.ts'
+import { readTitle } from '../read/layout/titles.ts'
 import { choicesOf, type UnknownWord } from '../read/values/words.ts'
 import { wordField } from './apply-answers.ts'
 import type { Asking } from './ask-impor.ts'
@@ -51,17 +52,16 @@ function offerMeaning(word: UnknownWord, meaning: string): SheetButton {
   return { label: `${quote(word)}: ${meaning}`, sets: { [wordField(word.kolom, word.kata)]: meaning } }
 }
 
-/** One press for several words: those that speak of a death or a move mean it, and the others that their people are here. */
+/** One press for the words that plainly say that somebody has come, or has left. */
 function offerAllStatuses(words: readonly UnknownWord[]): SheetButton[] {
   const each = words.flatMap((word) => {
-    const titled = readTitle(word.kata)
-    if (isGone(titled)) return offerMeaning(word, titled)
-    if (suggestKind(word.kata) === 'pergi') return offerMeaning(word, 'pindah')
-    return speaksAgainst(word.kata) ? [] : offerMeaning(word, 'hidup')
+    const { kata } = word
+    if (saysCame([kata], [''])) return offerMeaning(word, 'hidup')
+    const isMove =
+      speaksPlainlyAgainst(kata) && suggestKind(kata) === 'pergi' && readTitle(kata) !== 'meninggal'
+    return isMove ? offerMeaning(word, 'pindah') : []
   })
-  if (each.length < 2 || each.length > MOST_QUOTED) return []
-  const sets = Object.fromEntries(each.flatMap((one) => Object.entries(one.sets)))
-  return [{ label: each.map(({ label }) => label).join('; '), sets }]
+  return each.length > 1 && each.length <= MOST_QUOTED ? [joinButtons(each)] : []
 }
 
 function quote(...words: readonly UnknownWord[]): string {

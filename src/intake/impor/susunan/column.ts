@@ -67,7 +67,6 @@ export class Column {
       return this.isMostly((cell) => /^[\d\W]+$/.test(cell) && isDate(cell, thisYear))
     if (kolom === 'nik' || kolom === 'no_kk')
       return this.isMostly((cell) => readDigits(cell).replace(/\D/g, '').length < 10)
-    if (kolom === 'telepon') return this.isMostly((cell) => !/\d/.test(cell))
     if (kolom === 'kode_desa') return this.isMostly((cell) => !isDesa(readDigits(cell)))
     if (kolom === 'tanggal_lahir')
       return this.isMostly((cell) => !isDate(cell, thisYear) && !/^\d{6,7}$/.test(cell))

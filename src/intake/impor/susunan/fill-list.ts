@@ -68,7 +68,7 @@ function guessDaftar(asking: Asking): string | null {
   if (jenis === 'pergi') {
     const isByRow = kolom.includes('status_dasar') || kolom.includes('tanggal_meninggal')
     if (isGone(subject)) return subject
-    const dated = findDatedEvent(asking)
+    const dated = /\b(datang|masuk)\b/i.test(title) ? null : findDatedEvent(asking)
     if (dated) return dated
     return isByRow || account.doubts?.remarked.length || subjects.some(isGone) ? 'pergi' : null
   }

@@ -13,12 +13,11 @@ import type { ImporRun } from '../store/impor-run.ts'
 import type { Impor } from '../store/impor-store.ts'
 import { applyAnswers } from './apply-answers.ts'
 import { isMostly } from './column.ts'
-import { fillSheet, isCounted } from './fill-sheet.ts'
+import { fillSheet, isCounted, toAsking } from './fill-sheet.ts'
 import { findSeenHolders, readUnplaced, withHomes } from './find-homes.ts'
+import { findSharedHome } from './find-shared-home.ts'
 
 const NAMES = 'kolom.nama_lengkap'
-const LEAST_NEIGHBOURS = 5
-const KNOWN_FOR_EACH_NEW = 3
 
 /** `fillSheet`, with what the register knows of the file's people: which columns have their NIKs and names, and where they live. */
 export async function fillRegistered(run: ImporRun, impor: Impor, said: Waiting): Promise<Waiting> {
@@ -36,22 +35,11 @@ export async function fillRegistered(run: ImporRun, impor: Impor, said: Waiting)
   const susunan: Susunan = needsHomes(impor, filled)
     ? await withHomes(run, arranged, readUnplaced(run, arranged, filled.layout), surveyed)
     : bare
-  const kode_desa = isNew ? findSharedHome({ ...filled, susunan }) : ''
+  const kode_desa = isNew ? await findSharedHome(run, toAsking({ ...filled, susunan }, sender)) : ''
   const homed = kode_desa ? { ...susunan, kode_desa, jawaban: { ...susunan.jawaban, kode_desa } } : susunan
   const placed: Waiting = { ...filled, susunan: homed }
   const isSame = !kode_desa && isDeepStrictEqual(susunan.desa_tercatat ?? {}, before)
   return isSame || isCounted(filled) ? placed : surveyFile(placed, sender)
-}
-
-/** A list whose known people all live in one village is that village's, and so are its few new people. */
-function findSharedHome({ susunan, account }: Waiting): string {
-  const [only, other] = Object.entries(susunan.desa_tercatat ?? {})
-  if (!only || other) return ''
-  const [kode_desa, known] = only
-  const others = (account.rows.isi ?? 0) - known.length
-  const isOpen = account.isWhole && susunan.kode_desa === '' && account.villages.length === 0
-  const isMost = known.length >= LEAST_NEIGHBOURS && known.length >= others * KNOWN_FOR_EACH_NEW
-  return isOpen && others > 0 && isMost ? kode_desa : ''
 }
 
 function needsHomes({ tujuan, tahap, kode_wilayah }: Impor, { susunan, account }: Waiting): boolean {

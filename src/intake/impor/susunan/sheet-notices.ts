@@ -149,8 +149,10 @@ function noteColumns(asking: Asking): Notice[] {
   const notices = listDoubtedColumns(asking).flatMap(
     ({ column, doubt: { pilihan }, filled }): Notice | [] => {
       if (kolom[column.place] !== filled) return []
-      // she has given its words their meanings, so it is no guess any more
+      // its words have their meanings, so nothing is left to do
       if (filled === 'status_dasar' && Object.keys(kata?.[filled] ?? {}).length > 0) return []
+      if (!filled && Object.keys(jawaban ?? {}).some((one) => one.startsWith(`saring.${column.place}.`)))
+        return []
       // the check of values asks about it
       if (isAboutAid(column, asking)) return []
       // a check names the column that dates the deaths

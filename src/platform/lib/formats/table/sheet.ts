@@ -133,6 +133,12 @@ export function withPressed<V>(
   return { ...form, ...Object.fromEntries(answers), [NEXT_VIEW]: SAME_VIEW }
 }
 
+/** One press that gives the answers of all these buttons, and says so. */
+export function joinButtons(buttons: readonly SheetButton[]): SheetButton {
+  const sets = Object.fromEntries(buttons.flatMap((one) => Object.entries(one.sets)))
+  return { label: buttons.map(({ label }) => label).join('. '), sets }
+}
+
 export function formatView({ sheet, from, only }: SheetView): string {
   return [sheet, from, only].join('.')
 }

@@ -15,8 +15,7 @@ const COUNT_BY_SEX =
 const SIGNER =
   /^(mengetahui|menyetujui|mengesahkan|(di(setujui|buat|sahkan|periksa|susun|tetapkan|keluarkan))|pada tanggal|yang (membuat|melaporkan|mengusulkan|bertanda)|hormat kami|ttd|tanda tangan|a\.n|pj|plt|kepala (desa|dinas|dusun|bidang|seksi|cabang|kantor|kelurahan)|kades|kadus|kasi|kaur|kuwu|lurah|camat|sekretaris|sekdes|ketua|bendahara|petugas|operator|pendamping|pimpinan|nip|nipd|pembina|penata)\b/i
 /** 'Bandung, 21 Oktober 2026', or the same with dots to write on. */
-const PLACE_AND_DAY =
-  /^[\p{L} ._…]+,([\s._…]*(\d{1,2}[\s._…/-]+)?(\p{L}+|\d{1,2})?[\s._…/-]*20\d\d|[\s._…]{5,})$/u
+const PLACE_AND_DAY = /^[\p{L} ._…]+,[\s._…]*(\d{1,2}[\s._…/-]+)?(\p{L}+|\d{1,2})?[\s._…/-]*20\d\d$/u
 const LINE_TO_SIGN = /^\(?[\s._…]{5,}\)?$/
 const NOTE =
   /^((catatan|keterangan|ket|sumber( data)?|nb|note)\s*[:.]|(catatan|keterangan)$|(dicetak|diunduh|tanggal cetak)\b|(halaman|hal\.?|page) \d|[*#]+\)?\s)/i
@@ -51,14 +50,14 @@ export function rowJudge(head: Head): (record: FileRecord) => RowKind {
     if (texts.some((text) => PERSONAL_NUMBER.test(text))) return 'isi'
     if (titles.has(texts.join('\n')) || isHeadAgain(filled, keys)) return 'judul'
     if (isNumbering(filled, head, width)) return 'nomor'
-    if (isTotal(texts) || (isNameless(record, head) && texts.some((text) => TOTAL.test(text))))
-      return 'jumlah'
+    if (isTotal(texts) || isTotalForPerson(record, head)) return 'jumlah'
     if (texts.length <= SIGNERS_MAX) {
       // one row of names follows the offices of those who sign
       const isSigner =
         texts.some(isSignature) && texts.every((text) => isSignature(text) || /^\(\D+\)$|^\D+,$/.test(text))
       const isSigned = isSigner || (wasNameDue && isNames(texts, width))
-      isNameDue = isSigned && texts.some(isSignature) && !/^nip/i.test(texts[0] ?? '')
+      const isOffice = isSigner || (isSigned && texts.some((text) => text.endsWith(',')))
+      isNameDue = isOffice && !/^nip/i.test(texts[0] ?? '')
       if (isSigned) return 'tanda_tangan'
     }
     return isNote(record, texts, width) ? 'catatan' : 'isi'
@@ -98,9 +97,10 @@ function isTotal(texts: readonly string[]): boolean {
   return TOTAL.test(texts.find((text) => /\p{L}/u.test(text)) ?? '') && !/^\d{6}/.test(texts[0] ?? '')
 }
 
-function isNameless({ cells }: FileRecord, { names }: Head): boolean {
-  const at = names.findIndex((name) => name === 'nama' || name === 'nama_lengkap')
-  return at >= 0 && !cells[at]?.trim()
+/** A total's label stands where the NIK belongs, and no name beside it. */
+function isTotalForPerson({ cells }: FileRecord, { names }: Head): boolean {
+  const name = cells[names.findIndex((one) => one === 'nama' || one === 'nama_lengkap')]
+  return TOTAL.test(cells[names.indexOf('nik')] ?? '') && !name?.trim()
 }
 
 function isSignature(text: string): boolean {
