@@ -864,7 +864,7 @@ const listPaid = () =>
 
 test('one press says what a report leaves unsaid: who was paid, when, and for which month', async () => {
   await takePayments()
-  const rests = ['diberikan,09/10/2026,Tunai', 'diberikan,13/10/2026,Transfer', 'diproses,,Tunai']
+  const rests = ['diberikan,09/10/2026,Tunai', 'diberikan,13/10/2026,Transfer', 'ditolak,,Tunai']
   const rows = [DASIM, SARWO, WARSIM].map((nik, n) => [nik, 'BLT', '300000', rests[n] ?? ''])
   const page = await waitForPayments(csv(['NIK,Jenis Bantuan,Nominal,Status,Waktu,Metode'], ...rows))
   assert.doesNotMatch(page.html, /name="dilihat"/)
@@ -891,15 +891,72 @@ test('that press never calls all rows paid beside a column or a title that may s
   assert.doesNotMatch((await waitForPayments(listOf('BLT Desa gagal salur'))).words, /Semua dibayar/)
 })
 
-test('a report’s month is read from its title, and its programme and statuses from their cells', async () => {
-  const rows = [DASIM, SARWO].map((nik) => [nik, 'BLT Dana Desa', '300000', 'Tersalurkan', '2026-11-03'])
-  const titles = [['Laporan bulan Oktober'], ['Tahun Anggaran 2026'], ['Dicetak 10 November 2026']]
-  await (
-    await waitForPayments(csv(...titles, ['NIK,Program Bantuan,Nominal,Penyaluran,Tanggal'], ...rows))
-  ).confirm()
-  const paid = ['BLT_DESA', '2026-10', 'dibayar', '2026-11-03', 300_000]
-  assert.deepEqual(await listPaid(), [paid, paid])
+test('a report’s month, programme and statuses are offered from its title and its cells, and never assumed', async () => {
+  const rows = [DASIM, SARWO, WARSIM].map((nik, n) => [
+    nik,
+    'BLT Dana Desa',
+    '300000',
+    n < 2 ? 'Tersalurkan' : 'Diproses',
+    '2026-11-03',
+  ])
+  const titles = [['Laporan bulan Oktober'], ['Perdes Nomor 3 Tahun 2025'], ['Dicetak 10 November 2026']]
+  const page = await waitForPayments(
+    csv(...titles, ['NIK,Program Bantuan,Nominal,Penyaluran,Tanggal'], ...rows),
+  )
+  assert.match(page.words, /Semua 3 Perlu dilihat 3/)
+  await (await page.press(/^Baca "Penyaluran".*Baca "Program Bantuan".*Untuk "bulan Oktober"$/)).confirm()
+  const stored = (await listPaid()).map((row) => row.slice(0, 3).join())
+  assert.deepEqual(
+    stored,
+    ['dibayar', 'dibayar', 'lain'].map((one) => `BLT_DESA,2026-10,${one}`),
+  )
   await takePayments()
+  const monthly = [DASIM, SARWO].map((nik, n) => [
+    nik,
+    n ? 'Juli 2026' : 'Agustus 2026',
+    'dibayar',
+    '2026-10-09',
+  ])
+  const arrears = await waitForPayments(
+    csv(['BLT Desa Bulan Oktober 2026'], ['NIK,Untuk,Status,Tanggal'], ...monthly),
+  )
+  assert.match(arrears.words, /Baca "Untuk" sebagai Bulan atau periode/)
+  assert.doesNotMatch(arrears.words, /Untuk "?(Bulan )?Oktober/)
+})
+
+test('an approval is not offered as the payment, a stage of monthly aid asks for its month, and so does a missing amount', async () => {
+  const rests = [
+    'Disetujui,Sudah,07 October 2026',
+    'Disetujui,Sudah,08 October 2026',
+    'Disetujui,Belum,01 January 1970',
+  ]
+  const rows = [DASIM, SARWO, WARSIM].map((nik, n) => [nik, 'BLT Desa', 'Tahap 4', rests[n] ?? ''])
+  const page = await waitForPayments(csv(['NIK,Program,Tahap,Status,Di ambil,Tanggal'], ...rows))
+  const bare = await page.press(/^Baca "Di ambil".*Hanya "Sudah" yang dibayar\. Untuk Oktober 2026$/)
+  assert.match(bare.words, /Perlu dijawab: 2 baris berstatus dibayar tidak menyebut jumlah/)
+  await (await bare.answer({ 'semua.jumlah': '300000' })).confirm()
+  assert.equal(await takeStatuses(), 'dibayar,dibayar,tidak_transaksi')
+})
+
+test('of two words that may say "paid" neither is the likely one, and of two sheets that with the days is read', async () => {
+  const rows = [DASIM, SARWO, WARSIM].map((nik, n) => [
+    nik,
+    '300000',
+    n ? 'Dijadwalkan' : 'Diberikan',
+    '2026-10-09',
+  ])
+  const berkas_pembayaran = workbookOf([
+    { nama: 'Penyaluran BLT', rows: [['NIK', 'Jumlah', 'Status', 'Tanggal'], ...rows] },
+    {
+      nama: 'KPM',
+      rows: [['NIK', 'Periode', 'Status'], ...rows.map(([nik = '']) => [nik, '2026-10', 'dibayar'])],
+    },
+  ])
+  const page = await (await waitForPayments(berkas_pembayaran)).press(
+    /^Bantuan Langsung Tunai Desa\. Untuk Oktober 2026$/,
+  )
+  await (await page.press(/^Hanya "Diberikan" yang dibayar$/)).confirm()
+  assert.equal(await takeStatuses(), 'dibayar,lain,lain')
 })
 
 const sendCollected = (periode: string, born = 'Tanggal Lahir') => {

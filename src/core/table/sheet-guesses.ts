@@ -1,41 +1,44 @@
 import type { TableAnswers } from '../../platform/lib/formats/table/table-question.ts'
 import { readOptionalCell } from '../penduduk/cells/cell.ts'
 import { isOnSheet } from './sheet-answers.ts'
-import { sumRows } from './table-choose.ts'
-import { findLacking, hasFinalStatus, isAboutAid, isVerdict, namer } from './table-columns.ts'
-import { findNames, holdsLike } from './table-likeness.ts'
+import { hasFinalStatus, isAboutAid, isVerdict, UNREAD } from './table-columns.ts'
+import { holdsLike } from './table-likeness.ts'
 import type { Chosen, ReadColumn } from './table-reading.ts'
-import { mayNameSuccessor, splitHeading } from './table-relatives.ts'
+import { mayNameSuccessor } from './table-relatives.ts'
 import { askRival } from './table-rivals.ts'
 import { AGREEING, SKIP } from './table-sheets.ts'
 import { describes, refusesPlainly, type ValueGuess } from './table-splits.ts'
 import { listTitled } from './table-titles.ts'
+import { wordReader } from './table-words.ts'
+
+const PROGRAM = 'program'
 
 /** Names the columns that a sheet reads by their cells alone. No guess names one that would stop aid, or set its amount or payee. */
 export function guessDoubted(chosen: Chosen): TableAnswers {
   const guesses = Object.entries(nameByCells(chosen))
-  const doubted = guesses.filter(([, name]) => !chosen.wanted.amounts?.includes(name))
-  const needed = nameNeeded(chosen).filter(([, name]) => doubted.every(([, other]) => other !== name))
-  return Object.fromEntries([...needed, ...doubted])
+  const harmless = guesses.filter(([, name]) => !chosen.wanted.amounts?.includes(name))
+  return Object.fromEntries([...harmless, ...dropVagueMonths(chosen)])
 }
 
-/** What a report lacks, where one unread column has its words in most rows. Several programmes may be those that people get besides. */
-function nameNeeded(chosen: Chosen): [parameter: string, name: string][] {
+/** One word for all rows that names no month is left unread, so that the sender is asked for it. */
+function dropVagueMonths(chosen: Chosen): [parameter: string, name: string][] {
+  const { months, instead } = chosen.wanted
+  const names = months ? [months.column, ...(instead?.[months.column] ?? [])] : []
+  return chosen.columns
+    .filter(({ sebagai, words }) => names.includes(sebagai) && words.length === 1)
+    .filter(({ judul, words }) => words.every(({ text }) => isVagueMonth(text, judul, chosen)))
+    .map(({ place }) => [`kolom.${place}`, UNREAD])
+}
+
+/** Does a text under this heading name no month for the programme of a report? */
+export function isVagueMonth(text: string, judul: string, chosen: Chosen): boolean {
   const { wanted, columns, answers } = chosen
-  if (!wanted.isStatusFinal) return []
-  const open = columns.filter((one) => !one.sebagai && !one.isKnown && !(`kolom.${one.place}` in answers))
-  const names = columns.map(({ sebagai }) => sebagai)
-  return findLacking(wanted, names).flatMap((name): [string, string][] => {
-    if (answers[`semua.${name}`] || guessForAll(chosen, name)) return []
-    const isOwn = (text: string): boolean =>
-      /\p{L}/u.test(text) && wanted.words?.[name]?.isKnown(text) === true
-    const [only, second] = open.filter(({ judul, words, rows }) => {
-      const isHeaded = findNames(splitHeading(judul), namer(wanted))[0]?.kolom === name
-      const isPlain = isHeaded || words.length === 1 || name === wanted.status?.column
-      return isPlain && sumRows(words.filter(({ text }) => isOwn(text))) * 2 > rows
-    })
-    return only && !second ? [[`kolom.${only.place}`, name]] : []
-  })
+  const written = columns.find(({ sebagai }) => sebagai === PROGRAM)?.words
+  const readWord = wordReader(answers)
+  const programs = written?.map((word) => readWord(PROGRAM, word.text)) ?? [
+    answers[`semua.${PROGRAM}`] || guessForAll(chosen, PROGRAM) || '',
+  ]
+  return programs.length > 0 && programs.every((program) => wanted.months?.isVague(text, judul, program))
 }
 
 /** Only its cells suggest the amount. An income looks the same, so the sender is asked. */
@@ -64,20 +67,15 @@ function nameByCells({ wanted, columns, answers }: Chosen): TableAnswers {
 
 /** What a sheet fills in for a column that the file lacks: the one choice that the titles of each of its lists name. */
 export function guessForAll({ wanted, sheets, columns, answers }: Chosen, column: string): string | null {
+  const find = wanted.byTitle?.[column]
   const mayHaveIt = columns.some(({ sebagai, doubts }) => sebagai === '' && doubts.includes(column))
-  if (!isOnSheet(answers) || mayHaveIt) return null
-  const { byTitle, months, forAll } = wanted
-  const find = (texts: readonly string[]): string[] =>
-    column === months?.column
-      ? months.findTitled(texts)
-      : texts.flatMap((text) => listTitled(text, byTitle?.[column] ?? (() => [])))
+  if (!find || !isOnSheet(answers) || mayHaveIt) return null
   const named = sheets.flatMap(({ titles, sheet, sections }) => {
-    const own = find([...titles, sheet.nama])
-    return own.length > 0 ? [...own, ...find(sections.map(({ text }) => text))] : ['']
+    const own = [...titles, sheet.nama].flatMap((text) => listTitled(text, find))
+    return own.length > 0 ? [...own, ...sections.flatMap(({ text }) => listTitled(text, find))] : ['']
   })
-  const [only, other] = new Set(named)
-  const isChoice = column === months?.column || forAll?.[column]?.some(({ nilai }) => nilai === only)
-  return only && other === undefined && isChoice ? only : null
+  const choice = wanted.forAll?.[column]?.find(({ nilai }) => nilai === named[0])
+  return choice && new Set(named).size === 1 ? choice.nilai : null
 }
 
 /** On a sheet that gives or ends aid, a row is left out if an unread cell says that its person is refused, dead or gone. */

@@ -36,6 +36,13 @@ export class SheetResults {
       .map(({ baris, sheet }) => ({ baris, lembar: nameOf(sheet) }))
   }
 
+  /** An amount that the file lacks, and that its sender has yet to type for all rows. */
+  isAmountUnsaid(column: string): boolean {
+    const { wanted, columns, answers } = this.#reading
+    const isRead = columns.some(({ sebagai }) => sebagai === column)
+    return (wanted.amounts?.includes(column) ?? false) && !isRead && !answers[`semua.${column}`]
+  }
+
   /** The shown row at this place, if there is one. */
   find(place: RowPlace): SheetRow | undefined {
     const row = this.#rows.get(place.baris)

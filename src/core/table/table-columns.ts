@@ -29,8 +29,7 @@ export interface Columns<C extends string = string> {
   forAll?: Partial<Record<NoInfer<C>, readonly TableChoice[]>>
   /** Which of those choices a phrase of a title names. */
   byTitle?: Partial<Record<NoInfer<C>, (key: string) => readonly string[]>>
-  /** Its column of months, and the periods that the titles of a list name. */
-  months?: { column: NoInfer<C>; findTitled(titles: readonly string[]): string[] }
+  months?: Months<NoInfer<C>>
   /** The columns that hold words of a list. The sender maps those that are not known. */
   words?: Partial<Record<NoInfer<C>, Words<NoInfer<C>>>>
   /** Its columns that start or stop aid. */
@@ -65,6 +64,15 @@ export interface Columns<C extends string = string> {
 export interface Refusals {
   inColumn(judul: string): (cell: string) => boolean
   inNote(note: Footnote, nama: string): boolean
+}
+
+/** The column that says which months a row is for. */
+interface Months<C extends string> {
+  column: C
+  /** The periods that the titles of a list name. */
+  findTitled(titles: readonly string[]): string[]
+  /** Does this cell name no month for that programme, as a year does, or a stage of monthly aid? */
+  isVague(cell: string, judul: string, program: string): boolean
 }
 
 export interface Words<C extends string> {

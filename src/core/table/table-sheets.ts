@@ -29,7 +29,12 @@ export function askSheets<C extends string>(
   const namesOf = ({ places }: SurveyedSheet<C>) => places.map((place) => names[place] ?? '')
   const lacks = (one: SurveyedSheet<C>) => findLacking(wanted, namesOf(one))
   // what can be given for the whole file weighs less than what only a column can say
-  const misfit = (one: SurveyedSheet<C>) => sumBy(lacks(one), (column) => (wanted.forAll?.[column] ? 1 : 10))
+  const weigh = (column: C): number => {
+    // one day for all rows is seldom true
+    const isDay = isOnSheet(answers) && wanted.dates?.includes(column)
+    return wanted.forAll?.[column] ? (isDay ? 3 : 1) : 10
+  }
+  const misfit = (one: SurveyedSheet<C>) => sumBy(lacks(one), weigh)
   const visible = tables.filter(({ sheet }) => !sheet.isHidden)
   const [best] = visible.toSorted((a, b) => misfit(a) - misfit(b) || b.tally.seen - a.tally.seen)
   const spared = best ? lacks(best) : []

@@ -20,10 +20,13 @@ export function markWrong(sheet: SheetResults, skipped: readonly WrongRow[]): vo
     text: faults.map((fault) => `${sayColumn({}, fault.column)}: ${formatCellFault(fault)}`).join('; '),
     marks: faults.map(({ column }) => column),
   }))
-  sheet.addCheck(
-    () => ({ state: 'gagal', text: say('hasil_baris.keliru', { jumlah: wrong.length }) }),
-    wrong[0],
-  )
+  const jumlah = wrong.length
+  const lacksAmount = wrong.every(({ faults }) => faults.every(({ column }) => sheet.isAmountUnsaid(column)))
+  const tell = (): string =>
+    lacksAmount
+      ? say('hasil_baris.bayar_tanpa', { what: 'jumlah', jumlah })
+      : say('hasil_baris.keliru', { jumlah })
+  sheet.addCheck(() => ({ state: 'gagal', text: tell() }), wrong[0])
 }
 
 /**

@@ -1,11 +1,12 @@
-import type { SheetButton, SheetCheck } from '../../../platform/lib/formats/table/sheet.ts'
+import { joinButtons, type SheetButton, type SheetCheck } from '../../../platform/lib/formats/table/sheet.ts'
 import type { ChosenColumn, Word } from '../../../platform/lib/formats/table/table-reading.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { listStatuses } from '../sheet-actions.ts'
 import { listDividing } from '../sheet-values.ts'
 import { quoteWords, tellColumn } from '../table-choose.ts'
-import { sayColumn } from '../table-columns.ts'
+import { type Columns, sayColumn } from '../table-columns.ts'
 import type { Chosen, ReadColumn } from '../table-reading.ts'
+import { speaksAgainst } from '../table-titles.ts'
 import { hashWord, wordParameter, wordReader } from '../table-words.ts'
 import type { ShapedSheet } from './doubt-shapes.ts'
 import { isRecalled } from './remember-checks.ts'
@@ -50,25 +51,48 @@ export function checkStatuses(chosen: Chosen): SheetCheck[] {
     label: say('periksa_lembar.keadaan.biarkan', { kata }),
     sets: { [SHAPE_ANSWER.statuses]: DISMISSED },
   }
-  const likely = hasPaidWord(column, chosen) ? kept : offerCommonest(words, column, chosen)
+  const hasPaid = hasPaidWord(column, chosen)
+  const others = hasPaid ? [] : listOtherColumns(chosen)
+  const likely = hasPaid ? kept : offerLikelyPaid(column, others, chosen)
   const buttons = [
-    ...(words.length === column.words.length ? offerOtherColumns(column, chosen) : []),
+    ...others.map((other) => offerColumn(other, column, chosen)),
     ...words.slice(0, MOST_ANSWERED).flatMap((word) => offerMeanings(word, column, chosen)),
-    ...(likely && likely !== kept && words.length > 1 ? [likely] : []),
+    ...(!hasPaid && words.length > 1 ? offerOnlyPaid(column, chosen.wanted) : []),
     kept,
   ]
   const text = say('periksa_lembar.keadaan', { kata, judul: tellColumn(column) })
   return [{ state: 'gagal', text, column: column.place, buttons, ...(likely && { likely }) }]
 }
 
-/** Where no word says "paid" yet, the one that most rows have probably does. */
-function offerCommonest(words: readonly Word[], column: ReadColumn, chosen: Chosen): SheetButton | null {
-  const [word] = words.toSorted((a, b) => b.rows - a.rows)
-  const [paid] = chosen.wanted.status?.blank ?? []
-  if (!word || !paid || word.rows * 2 < column.rows) return null
-  const label = say('periksa_lembar.keadaan.hanya', { kata: quoteWords([word]), label: paid.label })
-  const sets = { [wordParameter(column.sebagai, word.text)]: paid.nilai, [SHAPE_ANSWER.statuses]: DISMISSED }
-  return { label, sets }
+/** Where just one word can say "paid": in the one other column that tells who was not, or else in this one. */
+function offerLikelyPaid(
+  read: ReadColumn,
+  others: readonly ChosenColumn[],
+  chosen: Chosen,
+): SheetButton | null {
+  const [column = read, second] = others
+  const [only, other] = offerOnlyPaid(column, chosen.wanted)
+  if (second || !only || other) return null
+  return column === read ? only : joinButtons([offerColumn(column, read, chosen), only])
+}
+
+/** A button for each word of a column that may be the only one to say "paid". The others are kept as written. */
+export function offerOnlyPaid({ judul, words }: ChosenColumn, wanted: Columns): SheetButton[] {
+  const { column: name = '', blank: [paid] = [] } = wanted.status ?? {}
+  if (!paid) return []
+  const isUnknown = (text: string): boolean =>
+    !wanted.words?.[name]?.isKnown(text) && !speaksAgainst(text) && !wanted.refusals?.inColumn(judul)(text)
+  const known = words.filter(({ text }) => !wanted.isOut?.(name, text))
+  const meant = known.length > 0 ? [known] : words.flatMap((word) => (isUnknown(word.text) ? [[word]] : []))
+  return meant.slice(0, MOST_ANSWERED).map((own) => ({
+    label: say('periksa_lembar.keadaan.hanya', { kata: quoteWords(own), label: paid.label }),
+    sets: {
+      ...Object.fromEntries(
+        known.length > 0 ? [] : own.map(({ text }) => [wordParameter(name, text), paid.nilai]),
+      ),
+      [SHAPE_ANSWER.statuses]: DISMISSED,
+    },
+  }))
 }
 
 function hasPaidWord({ sebagai, words }: ReadColumn, { wanted, answers }: Chosen): boolean {
@@ -85,14 +109,21 @@ function offerMeanings(word: Word, { sebagai }: ReadColumn, { wanted }: Chosen):
     }))
 }
 
-/** Where none of its words is understood, the statuses may stand in another column that divides the rows. */
-function offerOtherColumns({ place, sebagai: name }: ReadColumn, { wanted, columns }: Chosen): SheetButton[] {
+/** Where none of its words says "paid", the statuses may stand in another column that divides the rows. */
+function listOtherColumns({ wanted, columns }: Chosen): ChosenColumn[] {
+  const name = wanted.status?.column ?? ''
   const mayBeStatus = (one: ChosenColumn): boolean =>
     one.words.length > 1 && (wanted.verdict?.doubt(one, { named: '', names: [] }).includes(name) ?? false)
-  return listDividing(columns)
-    .filter(mayBeStatus)
-    .map((one) => ({
-      label: say('periksa_lembar.kolom.baca', { judul: tellColumn(one), kolom: sayColumn(wanted, name) }),
-      sets: { [`kolom.${place}`]: '', [`kolom.${one.place}`]: name },
-    }))
+  return listDividing(columns).filter(mayBeStatus)
+}
+
+function offerColumn(
+  other: ChosenColumn,
+  { place, sebagai: name }: ReadColumn,
+  { wanted }: Chosen,
+): SheetButton {
+  return {
+    label: say('periksa_lembar.kolom.baca', { judul: tellColumn(other), kolom: sayColumn(wanted, name) }),
+    sets: { [`kolom.${place}`]: '', [`kolom.${other.place}`]: name },
+  }
 }

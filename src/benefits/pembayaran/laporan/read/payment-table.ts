@@ -13,7 +13,7 @@ import {
   tellKeadaan,
   UNCOLLECTED,
 } from '../../keadaan.ts'
-import { findTitledPeriods, isPeriod } from './read-period.ts'
+import { findTitledPeriods, isPeriod, namesNoMonth } from './read-period.ts'
 import { DTKS } from '../../../../core/kepesertaan/program-bantuan.ts'
 import { WAYS, type PaymentRow } from '../payment-row.ts'
 
@@ -104,7 +104,15 @@ export function paymentTable({ choices: programs, find, local }: Programs): Tabl
     amounts: ['jumlah'],
     // a title names the register as the source of its list
     byTitle: { program: (key) => find(key).filter((program) => program !== DTKS) },
-    months: { column: 'periode', findTitled: findTitledPeriods },
+    months: {
+      column: 'periode',
+      findTitled: findTitledPeriods,
+      isVague(cell, judul, text) {
+        const [program = ''] = find(text)
+        // a programme made by form has rounds
+        return !local.has(program) && namesNoMonth(cell, judul, program)
+      },
+    },
     words: {
       program: { choices: programs, isKnown: (word) => find(word).length > 0 },
       periode: { choices: [], isKnown: (word) => isPeriod(word) || (local.size > 0 && namesRound(word)) },

@@ -59,7 +59,10 @@ test('titles name a period, but no day, name or decree does', () => {
   const cases: [titles: string[], periods: string[]][] = [
     [['PENYALURAN BLT DD BULAN OKTOBER TAHUN 2026 DESA KRAJAN'], ['BULAN OKTOBER TAHUN 2026']],
     [['Periode: Okt-Des 2026', 'Dicetak 12/10/2026'], ['Periode Okt-Des 2026']],
-    [['PKH Tahap 4', 'Tahun Anggaran 2025'], ['Tahap 4 2025']],
+    [['PKH Tahap 4', 'Tahun Anggaran 2025'], ['Tahap 4']],
+    [['Bulan Oktober', 'Perdes Nomor 3 Tahun 2025'], ['Bulan Oktober']],
+    [['Tahap 3 (Juli 2026 - September 2026)'], ['Tahap 3 Juli 2026 - September 2026']],
+    [['Petugas: Agus dan Budi', 'Sumber: DTKS Januari 2026', 'Dicetak: November 2026'], []],
     [
       ['Bulan September 2026', 'Bulan Oktober 2026'],
       ['Bulan September 2026', 'Bulan Oktober 2026'],

@@ -1,4 +1,4 @@
-import { findMonth, readDateCell, readMonthCell } from '../../../../platform/lib/formats/table/cell-values.ts'
+import { findMonth, readMonthCell } from '../../../../platform/lib/formats/table/cell-values.ts'
 
 /** The months that a payment is for. */
 export interface Period {
@@ -55,32 +55,36 @@ export function readPeriod(
   return periode === undefined ? null : { periode, months }
 }
 
-const DAY = /\b\d{1,2}[ /.-]+(?:\d{1,2}|\p{L}{3,9})[ /.-]+20\d\d\b|\b20\d\d-\d\d-\d\d/gu
-const LONGEST_PHRASE = 12
-
-/** The periods that titles name, in their words. A day is that of a print or a decree, and a month alone may be somebody's name. */
-export function findTitledPeriods(titles: readonly string[]): string[] {
-  const texts = titles.map((title) => title.replace(DAY, (day) => (readDateCell(day, 'hari') ? '#' : day)))
-  const [year, otherYear] = new Set(texts.join(' ').match(/(?<![\d/])20\d\d\b/g))
-  const found = texts.flatMap(listPeriodPhrases).flatMap((phrase) => {
-    if (/20\d\d/.test(phrase)) return phrase
-    return otherYear ? [] : `${phrase} ${year ?? ''}`.trim()
-  })
-  return [...new Map(found.map((phrase) => [JSON.stringify(readWritten(phrase)), phrase])).values()]
+/** A year alone, or the stage of a programme that is not paid by quarters. */
+export function namesNoMonth(cell: string, judul: string, program: string): boolean {
+  const isStage = /^(tahap|thp)\W*(ke\W*)?(\d\d?|[ivx]+)(\W+20\d\d)?$/i
+  const isStaged = isStage.test(cell) || isStage.test(`${findPeriodUnit(judul)} ${cell}`)
+  return /^(tahun |ta )?20\d\d$/i.test(cell) || (isStaged && program !== '' && !BY_QUARTER.includes(program))
 }
 
-function listPeriodPhrases(title: string): string[] {
-  const words = title.split(/[\s:]+/).filter(Boolean)
-  const phrases: string[] = []
-  while (words.length > 0) {
-    const starts = words.slice(0, LONGEST_PHRASE).map((_, n) => words.slice(0, n + 1).join(' '))
-    const last = starts.findLastIndex(
-      (text) => /\p{L}.*[ -]|[ -].*\p{L}/u.test(text) && !text.includes('#') && isPeriod(text),
-    )
-    phrases.push(...starts.slice(last, last + 1))
-    words.splice(0, Math.max(1, last + 1))
-  }
-  return phrases
+const ANNOUNCES = /^(bulan|bln|periode|alokasi|tahap|triwulan)$/i
+const LONGEST_PHRASE = 12
+
+/** The periods that titles announce as such, in their words. Another month may be that of a print, a source or a decree. */
+export function findTitledPeriods(titles: readonly string[]): string[] {
+  const found = titles.flatMap((title) => {
+    const words = title.split(/[\s:()]+/)
+    const phrases: string[] = []
+    while (words.length > 0) {
+      const length = ANNOUNCES.test(words[0] ?? '') ? LONGEST_PHRASE : 0
+      const starts = words.slice(0, length).map((_, n) =>
+        words
+          .slice(0, n + 1)
+          .join(' ')
+          .trim(),
+      )
+      const last = starts.findLastIndex(isPeriod)
+      phrases.push(...starts.slice(last, last + 1))
+      words.splice(0, Math.max(1, last + 1))
+    }
+    return phrases
+  })
+  return [...new Map(found.map((phrase) => [JSON.stringify(readWritten(phrase)), phrase])).values()]
 }
 
 function readWritten(cell: string): Written | null {
