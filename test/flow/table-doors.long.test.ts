@@ -959,6 +959,15 @@ test('of two words that may say "paid" neither is the likely one, and of two she
   assert.equal(await takeStatuses(), 'dibayar,lain,lain')
 })
 
+test('occupations decide no payment, and a list of nothing but days asks for the amount in red', async () => {
+  const rows = [DASIM, SARWO, WARSIM].map((nik, n) => [nik, n ? 'Buruh Tani' : 'Pedagang', '2026-10-09'])
+  const page = await waitForPayments(csv(['Penyaluran BLT Desa'], ['NIK,Pekerjaan,Tanggal'], ...rows))
+  const bare = await page.press(/^Semua dibayar/)
+  assert.deepEqual(bare.words.match(/Perlu dijawab: \w+/g), ['Perlu dijawab: Jumlah'])
+  await (await bare.answer({ 'semua.jumlah': '300000' })).confirm()
+  assert.equal(await takeStatuses(), 'dibayar,dibayar,dibayar')
+})
+
 const sendCollected = (periode: string, born = 'Tanggal Lahir') => {
   const dayOf = (nik: string) => `19${nik.slice(10, 12)}-${nik.slice(8, 10)}-${nik.slice(6, 8)}`
   const rows = [DASIM, SARWO, WARSIM].map((nik, n) => [

@@ -53,6 +53,8 @@ export function markRefused(results: SheetResults, { wanted, answers }: Reading,
     const [, lembar = '', row, column] = CELL.exec(name) ?? []
     return column ? { lembar, baris: Number(row) + 1, column, galat } : []
   })
+  if (faults.length > 0 && faults.every(({ column }) => results.isAmountUnsaid(column)))
+    results.addCheck(() => ({ state: 'gagal', text: say('hasil_baris.tanpa_jumlah') }))
   results.set(results.places, ({ baris, lembar }) => {
     const own = faults.filter((one) => one.baris === baris && one.lembar === lembar.replaceAll('.', ' '))
     const text = own.map(({ column, galat }) => `${sayColumn(wanted, column)}: ${sayFault(galat)}`).join('; ')

@@ -72,7 +72,7 @@ export function doubtValues(
 }
 
 /** Exports write a dash into an empty cell. */
-function isGap({ text }: Word): boolean {
+export function isGap({ text }: Word): boolean {
   return /^[-–—]*$/.test(text)
 }
 

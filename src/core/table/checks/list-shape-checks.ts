@@ -1,6 +1,7 @@
 import type { SheetButton, SheetCheck } from '../../../platform/lib/formats/table/sheet.ts'
 import type { TableAnswers, TableChoice } from '../../../platform/lib/formats/table/table-question.ts'
 import type { ChosenColumn, Word } from '../../../platform/lib/formats/table/table-reading.ts'
+import { readDigits } from '../../../platform/lib/fields/nik.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { quoteWords, tellColumn } from '../table-choose.ts'
 import type { Refusals } from '../table-columns.ts'
@@ -9,7 +10,8 @@ import { READ, SKIP } from '../table-sheets.ts'
 import { listValues } from '../table-splits.ts'
 import { speaksAgainst } from '../table-titles.ts'
 import { hashWord } from '../table-words.ts'
-import { isAgreeing, isDesil } from './doubt-shapes.ts'
+import { isAgreeing, isDesil, isGap } from './doubt-shapes.ts'
+import { isNoCard } from './pair-columns.ts'
 import { CHECK, type Checked, DISMISSED } from './row-checks.ts'
 import {
   isUndecided,
@@ -110,7 +112,24 @@ function checkPair(holds: readonly Held[], { columns }: HeldSheet): SheetCheck[]
   ]
 }
 
+/** A column of NIKs in which the register has found cards. Where it has NIKs too, no reading of it is right. */
+function checkCards({ column, place }: Held, sheet: HeldSheet): SheetCheck {
+  const [judul, kolom] = [tellColumn(column), sheet.label('no_kk')]
+  const isMixed = column.words.some(({ text }) => isNoCard(readDigits(text)))
+  const read = {
+    label: say('periksa_lembar.kolom.baca', { judul, kolom }),
+    sets: { [`kolom.${place}`]: 'no_kk' },
+  }
+  const kept = {
+    label: say('periksa_lembar.kolom.bukan', { kolom }),
+    sets: { [SHAPE_ANSWER.column(place)]: DISMISSED },
+  }
+  const text = say('periksa_lembar.kartu', { judul, hal: isMixed ? 'campur' : 'semua' })
+  return { state: 'gagal', text, column: place, buttons: isMixed ? [kept] : [read, kept] }
+}
+
 function checkLacking(holds: readonly Held[], sheet: HeldSheet): SheetCheck {
+  if (holds[0]?.column.sebagai === 'nik') return checkCards(holds[0], sheet)
   const kolom = (holds[0]?.about ?? []).map((name) => sheet.label(name)).join(', ')
   const quoted = holds.map(({ column }) => `"${tellColumn(column)}" (${quoteWords(column.words, EXAMPLES)})`)
   const readings = holds.map(({ column, place, about }) => ({
@@ -182,7 +201,7 @@ function listHeld(holds: readonly Held[]): Value[] {
 /** Where one column has a verdict in every row, both yes and no, its other values may say no too. Never the first button. */
 function offerWider(open: readonly Value[], out: readonly Value[], sheet: HeldSheet): SheetButton[] {
   const column = out.find(
-    ({ column: { words, filled, rows } }) => filled === rows && words.some(isAgreeing),
+    ({ column: { words, filled, rows } }) => filled === rows && !words.some(isGap) && words.some(isAgreeing),
   )?.column
   const others = open.filter((one) => one.column === column && !out.includes(one))
   const isOffered = !sheet.isOfProposals && others.length > 0 && out.length + others.length <= MOST_SUGGESTED

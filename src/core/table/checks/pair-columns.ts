@@ -1,7 +1,7 @@
 import { readFullDate, withoutSigns } from '../../../platform/lib/formats/table/cell-values.ts'
 import type { TableAnswers } from '../../../platform/lib/formats/table/table-question.ts'
 import type { ChosenColumn } from '../../../platform/lib/formats/table/table-reading.ts'
-import { isSixteenDigits, nikBirth } from '../../../platform/lib/fields/nik.ts'
+import { isSixteenDigits, nikBirth, readDigits } from '../../../platform/lib/fields/nik.ts'
 import { isLikeNama } from '../../../platform/lib/text/name-similarity.ts'
 import { readOptionalCell } from '../../penduduk/cells/cell.ts'
 import { withPlaces } from '../table-choose.ts'
@@ -183,6 +183,11 @@ export function holdsNikList({ judul, sebagai, words }: SampledColumn): boolean 
 export function isNoCard(number: string): boolean {
   const birth = isSixteenDigits(number) && nikBirth(number)
   return Boolean(birth && (Number(number.slice(6, 8)) > 40 || birth.tahun_dua_angka > LAST_CARD_YEAR))
+}
+
+export function mayBeCard(cell: string): boolean {
+  const number = readDigits(cell)
+  return isSixteenDigits(number) && !isNoCard(number)
 }
 
 /** How many more birth dates agree with the NIKs of this column than differ from them. */

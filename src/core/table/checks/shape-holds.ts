@@ -2,7 +2,7 @@ import type { TableAnswers } from '../../../platform/lib/formats/table/table-que
 import { oncePerCell } from '../../../platform/lib/formats/table/cell-values.ts'
 import { readCell, readOptionalCell } from '../../penduduk/cells/cell.ts'
 import { hashWord } from '../table-words.ts'
-import { isOneName } from './pair-columns.ts'
+import { isOneName, mayBeCard } from './pair-columns.ts'
 
 // A sheet notes its doubts among the answers, so that every later pass over the file holds the same rows.
 
@@ -83,6 +83,7 @@ export function shapeHoldFinder(
     if (check === 'desa') return true
     if (check === 'isi') return hashOf(cellAt(place)) === about[0]
     const cell = readOptionalCell(cellAt(place))
+    if (check === 'kolom' && about[0] === 'no_kk') return mayBeCard(cell)
     if (check === 'kolom' || cell === '') return cell !== ''
     const own = cellAt(names.indexOf(about[0] ?? ''))
     return about[0] === 'nik' ? cell !== own : !isOneName(cell, own)

@@ -641,3 +641,44 @@ test('a yes or no beside the kinds of disability is offered only where it says m
   assert.doesNotMatch((await openWith('Iya,Tuna daksa', 'Tidak,', 'Tidak,')).text(), /Tidak dibaca: /)
   assert.match((await openWith('Iya,Tuna daksa', 'Iya,', 'Tidak,')).text(), /Tidak dibaca: "Status Dis/)
 })
+
+test('registered cards in the only column of numbers become no NIKs, and a hidden family’s card tells nothing', async () => {
+  const cards = ['3302161503120661', '3302161503120662']
+  const heads = rowsOf(1330, 'Kartu', ...cards.map((card) => `${card},kepala keluarga`))
+  await (await open('register', csv('nik,nama_lengkap,no_kk,hubungan_keluarga', ...heads), VILLAGE)).store()
+  const rows = cards.map((card, n) => `${card},${GIVEN[n]} Kartu`)
+  const mixed = await openRecipients(csv('NIK,Nama', `${nik(1335)},Warga Ber-NIK`, ...rows), VILLAGE)
+  assert.match(mixed.text(), /Perlu dijawab: Kolom "NIK" memuat nomor .* Tulis NIK.*Semua 3 Perlu dilihat 2/)
+  const sheet = await openRecipients(csv('NIK,Nama', ...rows), VILLAGE)
+  await sheet.press(/^Baca "NIK" sebagai Nomor KK/)
+  assert.deepEqual([sheet.placeOf('no_kk'), sheet.count('gagal')], [0, 0])
+  const hidden = `${nik(1336)},Warga Sembunyi,3302161503120663,3302162010,ya`
+  await desk.send('usulan', csv('nik,nama_lengkap,no_kk,kode_desa,tersegel', hidden), { wilayah: BANYUMAS })
+  assert.equal(
+    (await openRecipients(csv('NIK,Nama', '3302161503120663,Siapa Saja'), VILLAGE)).count('gagal'),
+    0,
+  )
+})
+
+test('a village that every address names is not asked for', async () => {
+  const openAt = (...villages: string[]) =>
+    open(
+      'register',
+      csv(
+        'NIK,Nama,Alamat',
+        ...rowsOf(1340, 'Omah', ...villages.map((one, n) => `"Jl. Mawar ${n}, Desa ${one}, Kec. Pekuncen"`)),
+      ),
+    )
+  assert.match((await openAt('Cikawung', 'Cikawung')).text(), /Desa Cikawung, Pekuncen.*Semua 2 Baru 2/)
+  assert.match((await openAt('Cikawung', 'Krajan')).text(), /Semua 2 Perlu dilihat 2/)
+})
+
+test('remarks with gaps are not taken for the column of verdicts', async () => {
+  const rests = ['Aktif,Tahap 3', 'Nonaktif,-', 'Dicabut,Sudah mampu', 'Aktif,Ganti kartu', 'Aktif,-']
+  const sheet = await openRecipients(
+    csv('NIK,Nama,Status,Keterangan', ...rowsOf(1350, 'Sela', ...rests)),
+    VILLAGE,
+  )
+  assert.doesNotMatch(sheet.text(), /Yang [^:]*"Ganti kartu"/)
+  assert.match(sheet.text(), /Yang [^:]*"Dicabut"/)
+})

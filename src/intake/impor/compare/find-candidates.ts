@@ -59,7 +59,25 @@ export const findOnCard: Search = async (act, list) => {
     list.filter(({ read }) => read.no_kk_well_formed),
     ({ read }) => read.no_kk,
   )
-  const cards = rowsOf.size === 0 ? [] : await findKeluargaOfCards(act, [...rowsOf.keys()])
+  const families = Map.groupBy(
+    await findCardMembers(act, [...rowsOf.keys()]),
+    ({ keluarga_id }) => keluarga_id,
+  )
+  const pairs: Pair[][] = []
+  for (const members of families.values()) {
+    const own = rowsOf.get(members[0]?.no_kk ?? '') ?? []
+    if (members.length > MOST_COMPARED) pairs.push(await pairInCrowd(act, own, members))
+    else pairs.push(members.flatMap((one) => own.map((row): Pair => [row, [one]])))
+  }
+  return pairs.flat()
+}
+
+/** Everybody who stands on one of these cards today. */
+export async function findCardMembers(
+  act: Act,
+  noKkList: readonly string[],
+): Promise<{ individu_id: string; keluarga_id: string; no_kk: string }[]> {
+  const cards = noKkList.length === 0 ? [] : await findKeluargaOfCards(act, noKkList)
   if (cards.length === 0) return []
   const cardOf = new Map(cards.map(({ keluarga_id, no_kk }) => [keluarga_id, no_kk]))
   const { rows } = await sql<{ individu_id: string; keluarga_id: string }>`
@@ -67,14 +85,7 @@ export const findOnCard: Search = async (act, list) => {
     where keluarga_id = any (${[...cardOf.keys()]}::uuid[]) and sampai is null and ${inRegency(act.tx)}`.execute(
     act.tx,
   )
-  const families = Map.groupBy(rows, ({ keluarga_id }) => keluarga_id)
-  const pairs: Pair[][] = []
-  for (const [keluarga_id, members] of families) {
-    const own = rowsOf.get(cardOf.get(keluarga_id) ?? '') ?? []
-    if (members.length > MOST_COMPARED) pairs.push(await pairInCrowd(act, own, members))
-    else pairs.push(members.flatMap((one) => own.map((row): Pair => [row, [one]])))
-  }
-  return pairs.flat()
+  return rows.map((one) => ({ ...one, no_kk: cardOf.get(one.keluarga_id) ?? '' }))
 }
 
 async function pairInCrowd({ tx }: Act, list: readonly RowToStore[], members: Pair[1]): Promise<Pair[]> {

@@ -2,10 +2,11 @@ import type { ChosenColumn } from '../../../platform/lib/formats/table/table-rea
 import { readOptionalCell } from '../../../core/penduduk/cells/cell.ts'
 import { sampleColumns } from '../../../core/table/checks/pair-columns.ts'
 import { listDividing } from '../../../core/table/sheet-values.ts'
-import { dropOwner, splitHeading } from '../../../core/table/table-relatives.ts'
+import { statesFact } from '../../../core/table/fact-columns.ts'
+import { splitHeading } from '../../../core/table/table-relatives.ts'
 import { isAboutList, isUsual, listValues } from '../../../core/table/table-splits.ts'
-import { findPlaceKind, speaksAgainst, suggestKind } from '../../../core/table/table-titles.ts'
-import { findKolom, RECEIVED } from '../../../core/table/vocabulary/column-names.ts'
+import { speaksAgainst, suggestKind } from '../../../core/table/table-titles.ts'
+import { RECEIVED } from '../../../core/table/vocabulary/column-names.ts'
 import { isAid, readAidMark, readPresence } from '../../../core/table/vocabulary/mark-words.ts'
 import { listsGone } from '../read/doubt-rows.ts'
 import { listAnsweredColumns } from '../read/layout/sections.ts'
@@ -14,10 +15,6 @@ import type { Asking } from './ask-impor.ts'
 import { listNamedAid, listNamingColumns, listProgramColumns } from './fill-program.ts'
 import { listColumns } from './fill-values.ts'
 
-const MAY_DECIDE = ['alasan', 'status_dasar', 'tanggal_meninggal', 'program_usulan', 'nama_lengkap']
-/** A gap in these says nothing about the list, and other words may stand beside their names. */
-const BACKGROUND = ['pekerjaan', 'pendidikan']
-const MEASURE = /^[<>±\s]*(rp\W*)?\d[\d.,\s-]*(?![\d.,\s-])(.*)$/i
 /** Proposals with more such columns are a questionnaire, and each is verified anyway. */
 const MOST_OF_PROPOSALS = 4
 
@@ -76,33 +73,6 @@ function namesOfficers(
   return dividing.some(({ place }) =>
     gaps.every((n) => !isUsual({ text: sample[place]?.cells?.[n] ?? '', rows: 1 })),
   )
-}
-
-/** Its heading names a plain fact, as "Pekerjaan Ayah" does; or its values only number one, as "Ketua RT 004" does. */
-function statesFact(column: ChosenColumn): boolean {
-  const texts = listValues(column).map(({ text }) => text)
-  if (isAboutList(column) || texts.some(speaksAgainst)) return false
-  if (BACKGROUND.includes(findKolom(splitHeading(column.judul)[0] ?? ''))) return true
-  if (texts.includes('')) return false
-  if (isMeasure(column) || texts.every((text) => findPlaceKind(text) !== null)) return true
-  const isFact = (name: string): boolean => {
-    const kolom = findKolom(name)
-    return kolom !== '' && !isAid(kolom) && !MAY_DECIDE.includes(kolom)
-  }
-  const [stem = '', other] = new Set(texts.map((text) => text.replace(/\P{L}+/gu, ' ').trim()))
-  if (other === undefined && texts.length > 1) return isFact(stem.split(' ').at(-1) ?? '')
-  return isFact(dropOwner(column.judul))
-}
-
-/** Numbers with one unit, or amounts. A small bare number may be a verdict's code, and a long one a card. */
-export function isMeasure({ words }: ChosenColumn): boolean {
-  const units = words.map(({ text }) => {
-    const [, money, unit = ''] = MEASURE.exec(text) ?? []
-    if (money || /^[1-9]\d{1,4}[.,]?000$|^\d{1,3}([.,]\d{3}){1,2}$/.test(text)) return 'rp'
-    // a day has its year behind the month
-    return /^\p{L}/u.test(unit) && !/\d\d/.test(unit) ? unit.toLowerCase() : ''
-  })
-  return new Set(units).size === 1 && units[0] !== ''
 }
 
 /** Such as the place or cause of each death. A status, a mark or a gap may say that there was none. */

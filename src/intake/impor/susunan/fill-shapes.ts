@@ -10,6 +10,7 @@ import {
   type ShapedSheet,
 } from '../../../core/table/checks/doubt-shapes.ts'
 import { listShapeChecks, noteRecalled } from '../../../core/table/checks/list-shape-checks.ts'
+import { mayBeCard } from '../../../core/table/checks/pair-columns.ts'
 import { isRecalled, markAnswers, recallLeftOut } from '../../../core/table/checks/remember-checks.ts'
 import { DISMISSED } from '../../../core/table/checks/row-checks.ts'
 import {
@@ -35,6 +36,7 @@ import { PLAIN } from './ask-sections.ts'
 import { listDividingColumns } from './dividing-columns.ts'
 import { isCounted, toAsking } from './fill-sheet.ts'
 import { findHamletColumns } from './find-hamlets.ts'
+import { hasSeenCard } from './find-homes.ts'
 import { recallAnswers } from './recall-answers.ts'
 import { fillValues, listColumns } from './fill-values.ts'
 import { speaksPlainlyAgainst } from '../../../core/table/table-titles.ts'
@@ -53,7 +55,11 @@ const IN_ADDRESS = /\p{L}.{0,200}\brt\W{0,3}\d{1,3}\D{1,6}\d/iu
 export async function fillShapes(run: ImporRun, impor: Impor, said: Waiting): Promise<Waiting> {
   const sender = { ...impor, wilayah: run.wilayah }
   const asking = toAsking(said, sender)
-  const holds = [...(await doubtVillage(run, asking)), ...doubtShapes(asking)]
+  const holds = [
+    ...(await doubtVillage(run, asking)),
+    ...(await doubtCards(run, asking)),
+    ...doubtShapes(asking),
+  ]
   if (holds.length === 0) return said
   const jawaban = { ...said.susunan.jawaban, ...formatShapeHolds(holds) }
   const held = { ...said, susunan: { ...said.susunan, jawaban } }
@@ -125,6 +131,18 @@ function listLackingWards({ susunan: { kolom }, columns }: Asking): LackingColum
     { names: ['rt', 'rw'], fits: (text) => WARD.test(text) },
     ...(address ? [] : [{ names: ['alamat'], fits: (text: string) => IN_ADDRESS.test(text) }]),
   ]
+}
+
+/** In a list without cards, the column of NIKs may hold some. */
+async function doubtCards(
+  run: ImporRun,
+  { susunan: { kolom, jawaban }, guess }: Asking,
+): Promise<ShapeHold[]> {
+  const place = kolom.indexOf('nik')
+  if (kolom.includes('no_kk') || jawaban?.[SHAPE_ANSWER.column(place)] === DISMISSED) return []
+  const numbers = guess.columns[place]?.distinct.filter(mayBeCard) ?? []
+  const hasCard = numbers.length > 0 && (await run.act((act) => hasSeenCard(act, numbers)))
+  return hasCard ? [{ check: 'kolom', place, about: ['no_kk'] }] : []
 }
 
 async function doubtVillage(run: ImporRun, asking: Asking): Promise<ShapeHold[]> {

@@ -1,5 +1,6 @@
 import { findMonth } from '../../../platform/lib/formats/table/cell-values.ts'
 import type { TableAnswers } from '../../../platform/lib/formats/table/table-question.ts'
+import { sumRows } from '../../../core/table/table-choose.ts'
 import { placeWords } from '../../../core/wilayah/place-name.ts'
 import { type NamedPlace, villageFinder } from '../../../core/wilayah/village-by-name.ts'
 import { listNamedPlaces } from '../read/layout/titles.ts'
@@ -7,7 +8,7 @@ import type { Asking } from './ask-impor.ts'
 import { listNamedAid } from './fill-program.ts'
 import { lacksVillage } from './propose-susunan.ts'
 
-/** The one village of the office that each sheet's letterhead names, where the reader has found none. */
+/** The one village of the office that each sheet's letterhead or every address names, where the reader has found none. */
 export function fillVillage(asking: Asking): TableAnswers {
   const { layout, susunan, tujuan, kode_wilayah } = asking
   if (tujuan === 'desil' || !lacksVillage(asking)) return {}
@@ -22,10 +23,17 @@ export function fillVillage(asking: Asking): TableAnswers {
         .replace(/[\r\n]+/g, ';')
         .replace(/\s+/g, ' ')
       const found = listNamedPlaces(title).map(findDesa).filter(Boolean)
-      return found.length > 0 ? found : ''
+      return found.length > 0 ? found : listAddressed(asking, findDesa)
     })
   const [kode_desa, ...others] = new Set(named)
   return kode_desa && others.length === 0 && kode_desa.startsWith(kode_wilayah) ? { kode_desa } : {}
+}
+
+/** The village that each address names; '' for one that names none. Those of a long file are not all seen. */
+function listAddressed({ columns }: Asking, findDesa: (place: NamedPlace) => string): string[] {
+  const column = columns.find(({ sebagai }) => sebagai === 'alamat')
+  if (!column || column.isSample || sumRows(column.words) < column.rows) return ['']
+  return column.words.map(({ text }) => listNamedPlaces(text).map(findDesa).find(Boolean) ?? '')
 }
 
 /** Finds the village with which a text begins. An unknown word after it, such as "Kidul", may make it another village. */

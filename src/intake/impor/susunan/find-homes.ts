@@ -2,7 +2,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import type { FileSource } from '../../../platform/lib/formats/csv/csv-file.ts'
 import { findNikOwners } from '../../../core/penduduk/nik-store.ts'
 import { scopeOf } from '../../../core/wilayah/scope.ts'
-import { findOnCard } from '../compare/find-candidates.ts'
+import { findCardMembers, findOnCard } from '../compare/find-candidates.ts'
 import { isAlike } from '../compare/judge-person.ts'
 import { findRegistered, type Registered } from '../compare/registered.ts'
 import type { RowToStore } from '../read/facts.ts'
@@ -100,6 +100,15 @@ export async function findSeenHolders(
   const ids = owners.map(([, one]) => one.individu_id)
   const seen = await findSeen(act, ids)
   return new Map(owners.map(([nik, { individu_id }]) => [nik, seen.get(individu_id)]))
+}
+
+/** Is one of these numbers the card of somebody whom the officer may see, and nobody's NIK? */
+export async function hasSeenCard(act: Act, numbers: readonly string[]): Promise<boolean> {
+  const members = await findCardMembers(act, numbers)
+  if (members.length === 0) return false
+  const ids = members.map(({ individu_id }) => individu_id)
+  const [seen, holders] = [await findSeen(act, ids), await findSeenHolders(act, numbers)]
+  return members.some(({ individu_id, no_kk }) => seen.has(individu_id) && !holders.get(no_kk))
 }
 
 /** Somebody sealed, or outside the officer's region, reads as new. */

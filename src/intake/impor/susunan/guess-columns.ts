@@ -1,6 +1,5 @@
 import type { FoundLayout } from '../../../platform/lib/formats/table/named-layout.ts'
-import { isSixteenDigits, readDigits } from '../../../platform/lib/fields/nik.ts'
-import { hasOwner, isNoCard, roleOf } from '../../../core/table/checks/pair-columns.ts'
+import { hasOwner, mayBeCard, roleOf } from '../../../core/table/checks/pair-columns.ts'
 import { headingKey } from '../../../platform/lib/formats/table/table-head.ts'
 import { wordKey } from '../../../core/penduduk/cells/cell.ts'
 import { OFFICE_LAYOUT } from '../../../core/table/draft-layout.ts'
@@ -193,11 +192,6 @@ function takeWeakNames(taken: Taken): void {
       filled.every((cell) => !niks.has(cell) && mayBeCard(cell))
     )
       taken.take(n, 'no_kk', 'nama_lain')
-}
-
-function mayBeCard(cell: string): boolean {
-  const number = readDigits(cell)
-  return isSixteenDigits(number) && !isNoCard(number)
 }
 
 /** Columns whose headings name nothing: by a heading that is nearly a name, then by their cells. */
