@@ -5,6 +5,7 @@ import { sql } from 'kysely'
 import { berkas, createDesk } from '../../../../test/support/files/berkas.ts'
 import { textOf } from '../../../../test/support/files/berkas-doors.ts'
 import { fieldsOf, findButton } from '../../../../test/support/files/impor.ts'
+import { sealIndividu } from '../../../core/penduduk/change-individu.ts'
 import { runAct } from '../../../platform/audit/act.ts'
 import { findBeda } from '../compare/beda-store.ts'
 import { splitPrograms } from '../read/values/received-programs.ts'
@@ -652,12 +653,14 @@ test('registered cards in the only column of numbers become no NIKs, and a hidde
   const sheet = await openRecipients(csv('NIK,Nama', ...rows), VILLAGE)
   await sheet.press(/^Baca "NIK" sebagai Nomor KK/)
   assert.deepEqual([sheet.placeOf('no_kk'), sheet.count('gagal')], [0, 0])
-  const hidden = `${nik(1336)},Warga Sembunyi,3302161503120663,3302162010,ya`
-  await desk.send('usulan', csv('nik,nama_lengkap,no_kk,kode_desa,tersegel', hidden), { wilayah: BANYUMAS })
-  assert.equal(
-    (await openRecipients(csv('NIK,Nama', '3302161503120663,Siapa Saja'), VILLAGE)).count('gagal'),
-    0,
+  const { rows: people } = await desk.testDb.owner.query(
+    `select individu_id from individu where nama_lengkap like '% Kartu' and kode_desa = '3302162010'`,
   )
+  await runAct(desk.deps, await desk.officer('verifikator', BANYUMAS), async (act) => {
+    for (const { individu_id } of people)
+      await sealIndividu(act, { individu_id, sumber: 'petugas', tanggal_sumber: '2026-11-10' })
+  })
+  assert.equal((await openRecipients(csv('NIK,Nama', ...rows), VILLAGE)).count('gagal'), 0)
 })
 
 test('a village that every address names is not asked for', async () => {
@@ -681,4 +684,13 @@ test('remarks with gaps are not taken for the column of verdicts', async () => {
   )
   assert.doesNotMatch(sheet.text(), /Yang [^:]*"Ganti kartu"/)
   assert.match(sheet.text(), /Yang [^:]*"Dicabut"/)
+})
+
+test('who is only proposed gets no aid unasked, and a proposal’s unknown programme is named', async () => {
+  const rows = rowsOf(1360, 'Calon', 'Aktif', 'Usulan Baru', 'Aktif')
+  const sheet = await openRecipients(csv('NIK,Nama,Status', ...rows), VILLAGE)
+  assert.match(sheet.text(), /Perlu dijawab: .*Semua 3 Perlu dilihat 1/)
+  const programs = rowsOf(1360, 'Calon', 'Program Keluarga Harapan (PKH)', 'Belum Ditentukan', 'DTSEN')
+  const proposed = await open('usulan', csv('NIK,Nama,Program', ...programs), VILLAGE)
+  assert.match(proposed.text(), /Program "Belum Ditentukan" tidak dikenal/)
 })

@@ -39,7 +39,8 @@ import { findHamletColumns } from './find-hamlets.ts'
 import { hasSeenCard } from './find-homes.ts'
 import { recallAnswers } from './recall-answers.ts'
 import { fillValues, listColumns } from './fill-values.ts'
-import { speaksPlainlyAgainst } from '../../../core/table/table-titles.ts'
+import { isUsual } from '../../../core/table/table-splits.ts'
+import { speaksPlainlyAgainst, suggestKind } from '../../../core/table/table-titles.ts'
 
 /** A meeting may well propose so many. */
 const MOST_UNDOUBTED = 20
@@ -75,7 +76,8 @@ function doubtShapes(asking: Asking): ShapeHold[] {
   const sheet: ShapedSheet = { layout, columns, said: susunan.jawaban ?? {}, recalled, explained }
   const dividing = listDividingColumns(asking)
   // among many values too, which are not asked about one by one
-  const isAgainst = (_: unknown, text: string): boolean => isListOfAid && speaksPlainlyAgainst(text)
+  const isAgainst = (_: unknown, text: string): boolean =>
+    isListOfAid && (speaksPlainlyAgainst(text) || isOnlyProposed(text))
   const isDoubted =
     dividing.length > 0 || columns.some((one) => one.words.some(({ text }) => isAgainst(one, text)))
   return [
@@ -85,6 +87,11 @@ function doubtShapes(asking: Asking): ShapeHold[] {
     ...(isDoubted ? doubtValues(sheet, { dividing, fields: fillValues(asking), isAgainst }) : []),
     ...(isListOfAid || tujuan === 'usulan' ? listUndecided(asking) : []),
   ]
+}
+
+/** "Usulan baru" agrees with a list of proposals, and not with one of recipients. */
+function isOnlyProposed(text: string): boolean {
+  return suggestKind(text) === 'usulan' && isUsual({ text, rows: 1 })
 }
 
 /** The values that refuse their rows, and wait for the sender's word. A replacement's name may only repeat the row's own. */

@@ -29,7 +29,7 @@ import type { ChosenColumn } from '../../../platform/lib/formats/table/table-rea
 import { isAddress } from '../../../core/table/table-relatives.ts'
 import { speaksAgainst, suggestKind } from '../../../core/table/table-titles.ts'
 import { listsGone } from '../read/doubt-rows.ts'
-import { listSheetAid, proposesByRow } from './fill-program.ts'
+import { listNamedAid, listSheetAid, proposesByRow } from './fill-program.ts'
 
 type Notice = Omit<SheetCheck, 'state'> & Partial<Pick<SheetCheck, 'state'>>
 
@@ -47,6 +47,7 @@ export function listSheetNotices(asking: Asking): SheetCheck[] {
     noteEnded,
     noteMoveDays,
     noteProgram,
+    noteUnknownPrograms,
     noteColumns,
     noteSections,
     noteNotes,
@@ -78,6 +79,16 @@ function noteProgram(asking: Asking): Notice[] {
   const program = [...new Set(listSheetAid(asking).flat())].map(columnLabel).join(', ')
   if (daftar !== PLAIN.usulan) return []
   return program ? [{ text: say('isi_lembar.tanpa_program', { program }) }] : noteOtherAid(asking)
+}
+
+function noteUnknownPrograms({ columns }: Asking): Notice[] {
+  const column = columns.find(({ sebagai }) => sebagai === 'program_usulan')
+  const unknown = (column?.words ?? [])
+    .flatMap(({ text }) => splitPrograms(text))
+    .filter(({ text, aid }) => !aid && listNamedAid(text).length === 0 && !/dtsen|dtks/i.test(text))
+  if (!column || unknown.length === 0) return []
+  const text = say('isi_lembar.program_asing', { kata: quote(unknown.map((one) => one.text)) })
+  return [{ text, column: column.place, isAbove: true }]
 }
 
 /** Local aid may have any name, so every title counts that names neither a programme of ours nor the register. */
