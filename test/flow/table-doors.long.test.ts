@@ -968,6 +968,12 @@ test('occupations decide no payment, and a list of nothing but days asks for the
   assert.equal(await takeStatuses(), 'dibayar,dibayar,dibayar')
 })
 
+test('a report with cards and no NIKs says what it needs', async () => {
+  const rows = HEADS.map(({ no_kk, nama }) => [no_kk, nama, '300000'])
+  const page = await waitForPayments(csv(['No KK,Nama,Jumlah'], ...rows))
+  assert.match(page.words, /Perlu dijawab: Daftar ini perlu NIK.*Tambahkan kolom NIK/)
+})
+
 const sendCollected = (periode: string, born = 'Tanggal Lahir') => {
   const dayOf = (nik: string) => `19${nik.slice(10, 12)}-${nik.slice(8, 10)}-${nik.slice(6, 8)}`
   const rows = [DASIM, SARWO, WARSIM].map((nik, n) => [

@@ -124,9 +124,18 @@ export function listSheetNotes(reading: Reading, fields: readonly SheetField[]):
   const isAsked = fields.some((one) => one.parameter === 'semua.daftar' && isOpenQuestion(one))
   const notes: SheetCheck[] =
     kind && !isAsked ? [{ state: 'perhatikan', isAbove: true, text: say('tabel.tanya.jenis', { kind }) }] : []
-  notes.push(...noteDoubted(reading))
+  notes.push(...checkNikColumn(reading, fields), ...noteDoubted(reading))
   if (isAboutAid(reading.wanted)) notes.push(...noteUnheeded(reading, fields))
   return notes
+}
+
+/** No column can answer the question about NIKs, so the file must get one. */
+function checkNikColumn({ columns }: Reading, fields: readonly SheetField[]): SheetCheck[] {
+  const isAsked = fields.some((one) => one.parameter === 'kolom.nik' && isOpenQuestion(one))
+  const mayHaveIt = columns.some(
+    ({ sebagai, words }) => !sebagai && words.some(({ text }) => /([\d*a-f][ .]?){14}/i.test(text)),
+  )
+  return isAsked && !mayHaveIt ? [{ state: 'gagal', text: say('tabel.tanpa_nik') }] : []
 }
 
 function noteDoubted(reading: Reading): SheetCheck[] {
