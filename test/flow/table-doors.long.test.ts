@@ -974,6 +974,15 @@ test('a report with cards and no NIKs says what it needs', async () => {
   assert.match(page.words, /Perlu dijawab: Daftar ini perlu NIK.*Tambahkan kolom NIK/)
 })
 
+test('a year under the heading of periods is the year of the stage', async () => {
+  const rows = [DASIM, SARWO].map((nik) => [nik, 'PKH,2025,Tahap 1,dibayar,2026-02-03,600000'])
+  await (await waitForPayments(csv(['NIK,Program,Periode,Tahap,Status,Tanggal,Jumlah'], ...rows))).confirm()
+  assert.deepEqual(
+    (await takePayments()).map((row) => row[1]),
+    ['2025-01', '2025-01'],
+  )
+})
+
 const sendCollected = (periode: string, born = 'Tanggal Lahir') => {
   const dayOf = (nik: string) => `19${nik.slice(10, 12)}-${nik.slice(8, 10)}-${nik.slice(6, 8)}`
   const rows = [DASIM, SARWO, WARSIM].map((nik, n) => [

@@ -12,6 +12,7 @@ import { listTitled } from './table-titles.ts'
 import { wordReader } from './table-words.ts'
 
 const PROGRAM = 'program'
+const YEAR = 'tahun'
 
 /** Names the columns that a sheet reads by their cells alone. No guess names one that would stop aid, or set its amount or payee. */
 export function guessDoubted(chosen: Chosen): TableAnswers {
@@ -20,14 +21,18 @@ export function guessDoubted(chosen: Chosen): TableAnswers {
   return Object.fromEntries([...harmless, ...dropVagueMonths(chosen)])
 }
 
-/** One word for all rows that names no month is left unread, so that the sender is asked for it. */
+/** One word for all rows that names no month is not read as one, so that the sender is asked for it. */
 function dropVagueMonths(chosen: Chosen): [parameter: string, name: string][] {
   const { months, instead } = chosen.wanted
   const names = months ? [months.column, ...(instead?.[months.column] ?? [])] : []
+  const lacksYear = chosen.columns.every(({ sebagai }) => sebagai !== YEAR)
   return chosen.columns
     .filter(({ sebagai, words }) => names.includes(sebagai) && words.length === 1)
     .filter(({ judul, words }) => words.every(({ text }) => isVagueMonth(text, judul, chosen)))
-    .map(({ place }) => [`kolom.${place}`, UNREAD])
+    .map(({ place, words }) => [
+      `kolom.${place}`,
+      lacksYear && /^\d{4}$/.test(words[0]?.text ?? '') ? YEAR : UNREAD,
+    ])
 }
 
 /** Does a text under this heading name no month for the programme of a report? */

@@ -35,8 +35,8 @@ export async function readSheet(
   const page = window.toPage()
   markLeftOut(page.rows, reading)
   const checks = [
-    ...results.checks,
     ...offerLikelyAnswers(reading, results.checks),
+    ...results.checks,
     ...listSheetNotes(reading, fields),
   ]
   return { columns, choices, fields, page, checks, ranges: offerRanges(reading) }
