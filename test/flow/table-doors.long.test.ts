@@ -968,6 +968,16 @@ test('occupations decide no payment, and a list of nothing but days asks for the
   assert.equal(await takeStatuses(), 'dibayar,dibayar,dibayar')
 })
 
+test('a count beside a paid status is asked about', async () => {
+  const rows = [DASIM, SARWO, WARSIM].map((nik, n) => [
+    nik,
+    'PKH,2026-10,dibayar,2026-10-09,600000',
+    `${Math.min(n, 1)} kali`,
+  ])
+  const page = await waitForPayments(csv(['NIK,Program,Periode,Status,Tanggal,Jumlah,Pengambilan'], ...rows))
+  assert.match(page.words, /Perlu dijawab: .*Pengambilan.*0 kali \(1\)/)
+})
+
 test('a report with cards and no NIKs says what it needs', async () => {
   const rows = HEADS.map(({ no_kk, nama }) => [no_kk, nama, '300000'])
   const page = await waitForPayments(csv(['No KK,Nama,Jumlah'], ...rows))

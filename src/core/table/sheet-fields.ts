@@ -1,6 +1,7 @@
 import type { SheetCheck, SheetField, SheetRanges, SheetRow } from '../../platform/lib/formats/table/sheet.ts'
 import { isOpenQuestion } from '../../platform/lib/formats/table/table-question.ts'
 import { say } from '../../platform/lib/language.ts'
+import { isNoCard } from './checks/pair-columns.ts'
 import { listGifts, listGivenRanges, listStatuses } from './sheet-actions.ts'
 import { valueGuesser } from './sheet-guesses.ts'
 import { rangeReader, TAKES_PART } from './sheet-ranges.ts'
@@ -135,7 +136,10 @@ function checkNikColumn({ columns }: Reading, fields: readonly SheetField[]): Sh
   const mayHaveIt = columns.some(
     ({ sebagai, words }) => !sebagai && words.some(({ text }) => /([\d*a-f][ .]?){14}/i.test(text)),
   )
-  return isAsked && !mayHaveIt ? [{ state: 'gagal', text: say('tabel.tanpa_nik') }] : []
+  const cards = columns.find(({ sebagai }) => sebagai === 'no_kk')?.words ?? []
+  return isAsked && !mayHaveIt && !cards.some(({ text }) => isNoCard(text))
+    ? [{ state: 'gagal', text: say('tabel.tanpa_nik') }]
+    : []
 }
 
 function noteDoubted(reading: Reading): SheetCheck[] {

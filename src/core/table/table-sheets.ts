@@ -32,7 +32,7 @@ export function askSheets<C extends string>(
   const weigh = (column: C): number => {
     // one day for all rows is seldom true
     const isDay = isOnSheet(answers) && wanted.dates?.includes(column)
-    return wanted.forAll?.[column] ? (isDay ? 3 : 1) : 10
+    return wanted.forAll?.[column] ? (isDay ? 1.5 : 1) : 10
   }
   const misfit = (one: SurveyedSheet<C>) => sumBy(lacks(one), weigh)
   const visible = tables.filter(({ sheet }) => !sheet.isHidden)

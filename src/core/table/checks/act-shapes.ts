@@ -3,7 +3,7 @@ import { findLayout } from '../../../platform/lib/formats/table/named-layout.ts'
 import type { SheetField } from '../../../platform/lib/formats/table/sheet.ts'
 import type { TableAnswers } from '../../../platform/lib/formats/table/table-question.ts'
 import type { ChosenColumn } from '../../../platform/lib/formats/table/table-reading.ts'
-import { statesFact } from '../fact-columns.ts'
+import { isMeasure, statesFact } from '../fact-columns.ts'
 import { mayBeAmount } from '../sheet-guesses.ts'
 import { listDividing } from '../sheet-values.ts'
 import { findLacking, hasFinalStatus, isAboutAid, isVerdict, listsPeople } from '../table-columns.ts'
@@ -70,8 +70,10 @@ function doubtActValues(sheet: ShapedSheet, chosen: Chosen, fields: readonly She
     doubts.some((name) => name === wanted.status?.column || isVerdict(wanted, name))
   const isAgainst = (column: ChosenColumn, text: string): boolean =>
     hasFinalStatus(wanted, columns) && (wanted.refusals?.inColumn(column.judul)(text) ?? false)
+  // "0 kali" may say that nothing was collected
+  const mayDecide = (one: ChosenColumn): boolean => isMeasure(one) || !statesFact(one)
   return doubtValues(sheet, {
-    dividing: [...listDividing(columns).filter((one) => !statesFact(one)), ...columns.filter(mayBeStatus)],
+    dividing: [...listDividing(columns).filter(mayDecide), ...columns.filter(mayBeStatus)],
     fields,
     isAgainst,
     isUnderstood: ({ judul }, text) => wanted.knowsRemark?.(text, judul) ?? false,

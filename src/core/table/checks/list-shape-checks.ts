@@ -115,7 +115,8 @@ function checkPair(holds: readonly Held[], { columns }: HeldSheet): SheetCheck[]
 /** A column of NIKs in which the register has found cards. Where it has NIKs too, no reading of it is right. */
 function checkCards({ column, place }: Held, sheet: HeldSheet): SheetCheck {
   const [judul, kolom] = [tellColumn(column), sheet.label('no_kk')]
-  const isMixed = column.words.some(({ text }) => isNoCard(readDigits(text)))
+  const hasCards = sheet.columns.some(({ sebagai }) => sebagai === 'no_kk')
+  const isMixed = hasCards || column.words.some(({ text }) => isNoCard(readDigits(text)))
   const read = {
     label: say('periksa_lembar.kolom.baca', { judul, kolom }),
     sets: { [`kolom.${place}`]: 'no_kk' },
@@ -175,7 +176,8 @@ function checkValues(holds: readonly Held[], checked: Checked, sheet: HeldSheet)
   const label = say('periksa_lembar.isi.benar', { hasil: `${kept} ${result}`.trim() })
   // beside a column of statuses, the others seldom decide
   const isAside = sheet.failure !== undefined && refused.length + against.length === 0
-  const likely = { ...offerLeavingOut([], sheet), label: say('periksa_lembar.isi.samping') }
+  const judul = quoteWords([...byColumn.keys()].map((one) => ({ text: tellColumn(one), rows: 1 })))
+  const likely = { ...offerLeavingOut([], sheet), label: say('periksa_lembar.isi.samping', { judul }) }
   return [
     {
       ...(isAside && { likely }),

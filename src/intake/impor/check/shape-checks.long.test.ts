@@ -650,6 +650,7 @@ test('registered cards in the only column of numbers become no NIKs, and a hidde
   const rows = cards.map((card, n) => `${card},${GIVEN[n]} Kartu`)
   const mixed = await openRecipients(csv('NIK,Nama', `${nik(1335)},Warga Ber-NIK`, ...rows), VILLAGE)
   assert.match(mixed.text(), /Perlu dijawab: Kolom "NIK" memuat nomor .* Tulis NIK.*Semua 3 Perlu dilihat 2/)
+  assert.match((await openRecipients(csv('NIK,Nama,No KK', ...rows), VILLAGE)).text(), /memuat nomor/)
   const sheet = await openRecipients(csv('NIK,Nama', ...rows), VILLAGE)
   await sheet.press(/^Baca "NIK" sebagai Nomor KK/)
   assert.deepEqual([sheet.placeOf('no_kk'), sheet.count('gagal')], [0, 0])
@@ -674,6 +675,8 @@ test('a village that every address names is not asked for', async () => {
     )
   assert.match((await openAt('Cikawung', 'Cikawung')).text(), /Desa Cikawung, Pekuncen.*Semua 2 Baru 2/)
   assert.match((await openAt('Cikawung', 'Krajan')).text(), /Semua 2 Perlu dilihat 2/)
+  const hamlets = csv('NIK,Nama,Alamat', ...rowsOf(1340, 'Omah', 'Ds. Krajan RT 01', 'Ds. Krajan RT 02'))
+  assert.match((await open('register', hamlets)).text(), /Semua 2 Perlu dilihat 2/)
 })
 
 test('remarks with gaps are not taken for the column of verdicts', async () => {
@@ -690,7 +693,15 @@ test('who is only proposed gets no aid unasked, and a proposal’s unknown progr
   const rows = rowsOf(1360, 'Calon', 'Aktif', 'Usulan Baru', 'Aktif')
   const sheet = await openRecipients(csv('NIK,Nama,Status', ...rows), VILLAGE)
   assert.match(sheet.text(), /Perlu dijawab: .*Semua 3 Perlu dilihat 1/)
-  const programs = rowsOf(1360, 'Calon', 'Program Keluarga Harapan (PKH)', 'Belum Ditentukan', 'DTSEN')
+  const programs = rowsOf(
+    1360,
+    'Calon',
+    'Program Keluarga Harapan (PKH)',
+    'Belum Ditentukan',
+    'DTSEN',
+    'PKH Lansia',
+    'Bantuan Langsung Tunai Desa',
+  )
   const proposed = await open('usulan', csv('NIK,Nama,Program', ...programs), VILLAGE)
-  assert.match(proposed.text(), /Program "Belum Ditentukan" tidak dikenal/)
+  assert.match(proposed.text(), /Program "Belum Ditentukan", "PKH Lansia" tidak dikenal/)
 })

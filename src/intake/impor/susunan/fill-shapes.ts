@@ -140,14 +140,15 @@ function listLackingWards({ susunan: { kolom }, columns }: Asking): LackingColum
   ]
 }
 
-/** In a list without cards, the column of NIKs may hold some. */
+/** In rows without a card, the column of NIKs may hold some. */
 async function doubtCards(
   run: ImporRun,
   { susunan: { kolom, jawaban }, guess }: Asking,
 ): Promise<ShapeHold[]> {
   const place = kolom.indexOf('nik')
-  if (kolom.includes('no_kk') || jawaban?.[SHAPE_ANSWER.column(place)] === DISMISSED) return []
-  const numbers = guess.columns[place]?.distinct.filter(mayBeCard) ?? []
+  if (jawaban?.[SHAPE_ANSWER.column(place)] === DISMISSED) return []
+  const cards = guess.columns[kolom.indexOf('no_kk')]?.cells ?? []
+  const numbers = guess.columns[place]?.cells.filter((cell, n) => !cards[n] && mayBeCard(cell)) ?? []
   const hasCard = numbers.length > 0 && (await run.act((act) => hasSeenCard(act, numbers)))
   return hasCard ? [{ check: 'kolom', place, about: ['no_kk'] }] : []
 }

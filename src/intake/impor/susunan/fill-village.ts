@@ -29,11 +29,18 @@ export function fillVillage(asking: Asking): TableAnswers {
   return kode_desa && others.length === 0 && kode_desa.startsWith(kode_wilayah) ? { kode_desa } : {}
 }
 
-/** The village that each address names; '' for one that names none. Those of a long file are not all seen. */
-function listAddressed({ columns }: Asking, findDesa: (place: NamedPlace) => string): string[] {
+/** The village that each address names with its district, or ''. "Ds." alone may be a hamlet, and a mover's address the new one. */
+function listAddressed({ columns, susunan }: Asking, findDesa: (place: NamedPlace) => string): string[] {
   const column = columns.find(({ sebagai }) => sebagai === 'alamat')
-  if (!column || column.isSample || sumRows(column.words) < column.rows) return ['']
-  return column.words.map(({ text }) => listNamedPlaces(text).map(findDesa).find(Boolean) ?? '')
+  if (!column || susunan.jenis === 'pergi' || column.isSample || sumRows(column.words) < column.rows)
+    return ['']
+  return column.words.map(
+    ({ text }) =>
+      listNamedPlaces(text)
+        .filter(({ kecamatan }) => kecamatan)
+        .map(findDesa)
+        .find(Boolean) ?? '',
+  )
 }
 
 /** Finds the village with which a text begins. An unknown word after it, such as "Kidul", may make it another village. */

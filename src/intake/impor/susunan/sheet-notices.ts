@@ -1,13 +1,15 @@
 import { readDateCell } from '../../../platform/lib/formats/table/cell-values.ts'
 import type { SheetCheck } from '../../../platform/lib/formats/table/sheet.ts'
 import { say } from '../../../platform/lib/language.ts'
-import { saysNone } from '../../../core/penduduk/cells/cell.ts'
+import { DTKS } from '../../../core/kepesertaan/program-bantuan.ts'
+import { namesProgram, splitPrograms as splitAsked } from '../../usulan/public.ts'
+import { readOptionalCell, saysNone } from '../../../core/penduduk/cells/cell.ts'
 import { formatValues } from '../../../core/table/sheet-values.ts'
 import { quoteWords, sumRows, tellColumn } from '../../../core/table/table-choose.ts'
 import { formatNote } from '../../../core/table/table-row-notes.ts'
 import { tellMeaning, tellSection } from '../account/tell-account.ts'
 import { GUARD } from '../read/guard-answers.ts'
-import { columnLabel, PLACES, RECEIVED } from '../../../core/table/vocabulary/column-names.ts'
+import { columnLabel, findKolom, PLACES, RECEIVED } from '../../../core/table/vocabulary/column-names.ts'
 import { DAFTAR } from '../read/layout/sections.ts'
 import { titleOf } from '../read/layout/sheet-rows.ts'
 import { isGone, readTitle } from '../read/layout/titles.ts'
@@ -29,7 +31,7 @@ import type { ChosenColumn } from '../../../platform/lib/formats/table/table-rea
 import { isAddress } from '../../../core/table/table-relatives.ts'
 import { speaksAgainst, suggestKind } from '../../../core/table/table-titles.ts'
 import { listsGone } from '../read/doubt-rows.ts'
-import { listNamedAid, listSheetAid, proposesByRow } from './fill-program.ts'
+import { listSheetAid, proposesByRow } from './fill-program.ts'
 
 type Notice = Omit<SheetCheck, 'state'> & Partial<Pick<SheetCheck, 'state'>>
 
@@ -81,13 +83,21 @@ function noteProgram(asking: Asking): Notice[] {
   return program ? [{ text: say('isi_lembar.tanpa_program', { program }) }] : noteOtherAid(asking)
 }
 
+function listOwnPrograms(cell: string): string[] {
+  return saysNone(cell) ? [] : splitAsked(readOptionalCell(cell)).own
+}
+
 function noteUnknownPrograms({ columns }: Asking): Notice[] {
   const column = columns.find(({ sebagai }) => sebagai === 'program_usulan')
+  // under another heading, a programme that is known gets its code
+  const isCoded = findKolom(column?.judul ?? '') !== 'program_usulan'
   const unknown = (column?.words ?? [])
-    .flatMap(({ text }) => splitPrograms(text))
-    .filter(({ text, aid }) => !aid && listNamedAid(text).length === 0 && !/dtsen|dtks/i.test(text))
+    .flatMap(({ text }) =>
+      isCoded ? splitPrograms(text).flatMap((one) => (one.aid ? [] : one.text)) : listOwnPrograms(text),
+    )
+    .filter((text) => [DTKS, ...AID_COLUMNS].every((one) => !namesProgram(text, one.toUpperCase())))
   if (!column || unknown.length === 0) return []
-  const text = say('isi_lembar.program_asing', { kata: quote(unknown.map((one) => one.text)) })
+  const text = say('isi_lembar.program_asing', { kata: quote(unknown) })
   return [{ text, column: column.place, isAbove: true }]
 }
 

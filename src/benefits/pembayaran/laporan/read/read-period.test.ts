@@ -68,6 +68,8 @@ test('titles name a period, but no day, name or decree does', () => {
       ['Bulan September 2026', 'Bulan Oktober 2026'],
     ],
     [['Pekuncen, 10 November 2026', 'Nomor 141/10/2026', 'Pendamping: Agus', 'Jl. Mei No. 2'], []],
+    [['BLT Bulan Oktober Tahun Anggaran 2025'], ['Bulan Oktober 2025']],
+    [['Bulan Juli dan September 2026'], []],
     [['Periode 01 Oktober 2026 s/d 31 Oktober 2026'], []],
     [['Periode 1 - 31 Oktober 2026', 'Dicetak: October 12, 2026'], []],
   ]

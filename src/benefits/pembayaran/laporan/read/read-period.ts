@@ -68,23 +68,25 @@ const LONGEST_PHRASE = 12
 /** The periods that titles announce as such, in their words. Another month may be that of a print, a source or a decree. */
 export function findTitledPeriods(titles: readonly string[]): string[] {
   const found = titles.flatMap((title) => {
-    const words = title.split(/[\s:()]+/)
-    const phrases: string[] = []
-    while (words.length > 0) {
-      const length = ANNOUNCES.test(words[0] ?? '') ? LONGEST_PHRASE : 0
-      const starts = words.slice(0, length).map((_, n) =>
-        words
-          .slice(0, n + 1)
-          .join(' ')
-          .trim(),
-      )
-      const last = starts.findLastIndex(isPeriod)
-      phrases.push(...starts.slice(last, last + 1))
-      words.splice(0, Math.max(1, last + 1))
-    }
-    return phrases
+    const words = title.split(/[\s:()]+/).filter(Boolean)
+    const at = words.findIndex((word, n) => ANNOUNCES.test(word) && measurePeriod(words.slice(n)) > 0)
+    if (at < 0) return []
+    const end = at + measurePeriod(words.slice(at))
+    const phrase = words.slice(at, end).join(' ')
+    // "Juli dan September" is no one period
+    if (words.slice(end, end + 2).some((word) => findMonth(word) > 0)) return []
+    const year = /20\d\d/.test(phrase) ? undefined : words.find((word) => /^20\d\d$/.test(word))
+    return year ? `${phrase} ${year}` : phrase
   })
   return [...new Map(found.map((phrase) => [JSON.stringify(readWritten(phrase)), phrase])).values()]
+}
+
+/** How many of the first words make a period, up to its last month or number. */
+function measurePeriod(words: readonly string[]): number {
+  const first = words.slice(0, LONGEST_PHRASE)
+  const isEnd = (word: string, n: number): boolean =>
+    /\w/.test(word.toLowerCase().replace(FILLER, '')) && isPeriod(first.slice(0, n + 1).join(' '))
+  return first.findLastIndex(isEnd) + 1
 }
 
 function readWritten(cell: string): Written | null {
