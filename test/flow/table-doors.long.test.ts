@@ -968,6 +968,16 @@ test('occupations decide no payment, and a list of nothing but days asks for the
   assert.equal(await takeStatuses(), 'dibayar,dibayar,dibayar')
 })
 
+test('another month’s column, a source and a month’s section are not offered as the report’s own', async () => {
+  const rows = [DASIM, SARWO].map((nik) => [nik, '300000,2026-10-09,Sudah cair,DTKS'])
+  const head = ['NIK,Jumlah,Tanggal,September,Sumber Data']
+  const plain = await waitForPayments(csv(head, ...rows))
+  assert.match(plain.words, /Untuk Oktober 2026/)
+  assert.doesNotMatch(plain.words, /Baca "(September|Sumber Data)"/)
+  const sectioned = await waitForPayments(csv(head, rows[0] ?? [], ['AGUSTUS'], rows[1] ?? []))
+  assert.doesNotMatch(sectioned.words, /Untuk Oktober 2026/)
+})
+
 test('a count beside a paid status is asked about', async () => {
   const rows = [DASIM, SARWO, WARSIM].map((nik, n) => [
     nik,

@@ -12,6 +12,7 @@ import { tellColumn } from '../table-choose.ts'
 import { listReplacements } from '../table-replace.ts'
 import { askRival } from '../table-rivals.ts'
 import { hashWord } from '../table-words.ts'
+import { offerReadingAs } from './offer-reading.ts'
 import { holdsNikList, isNoCard } from './pair-columns.ts'
 import { CHECK, type Checked, DISMISSED, type Hold, isDismissed } from './row-checks.ts'
 
@@ -96,8 +97,7 @@ function offerAsNik(place: number, columns: readonly ChosenColumn[]): SheetButto
   if (!column || !holdsNikList(column) || columns.some(({ sebagai }) => sebagai === 'nik')) return []
   // "NIK KK" is often the card
   if (/kk\b/i.test(column.judul) && !column.words.some(({ text }) => isNoCard(text))) return []
-  const label = say('periksa_lembar.kolom.baca', { judul: tellColumn(column), kolom: 'NIK' })
-  return [{ label, sets: { [`kolom.${place}`]: 'nik' } }]
+  return [offerReadingAs(column, 'nik', 'NIK')]
 }
 
 /** A column of nothing but numbers may also be read in place of the one that is. */

@@ -11,6 +11,7 @@ import { listValues } from '../table-splits.ts'
 import { speaksAgainst } from '../table-titles.ts'
 import { hashWord } from '../table-words.ts'
 import { isAgreeing, isDesil, isGap } from './doubt-shapes.ts'
+import { offerReadingAs } from './offer-reading.ts'
 import { isNoCard } from './pair-columns.ts'
 import { CHECK, type Checked, DISMISSED } from './row-checks.ts'
 import {
@@ -117,10 +118,7 @@ function checkCards({ column, place }: Held, sheet: HeldSheet): SheetCheck {
   const [judul, kolom] = [tellColumn(column), sheet.label('no_kk')]
   const hasCards = sheet.columns.some(({ sebagai }) => sebagai === 'no_kk')
   const isMixed = hasCards || column.words.some(({ text }) => isNoCard(readDigits(text)))
-  const read = {
-    label: say('periksa_lembar.kolom.baca', { judul, kolom }),
-    sets: { [`kolom.${place}`]: 'no_kk' },
-  }
+  const read = offerReadingAs(column, 'no_kk', kolom)
   const kept = {
     label: say('periksa_lembar.kolom.bukan', { kolom }),
     sets: { [SHAPE_ANSWER.column(place)]: DISMISSED },

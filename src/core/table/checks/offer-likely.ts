@@ -4,11 +4,12 @@ import { isOpenQuestion, type TableChoice } from '../../../platform/lib/formats/
 import { bahasaShown, say } from '../../../platform/lib/language.ts'
 import { formatPeriode } from '../../../platform/lib/words/format.ts'
 import { isVagueMonth } from '../sheet-guesses.ts'
-import { quoteWords, sumRows, tellColumn } from '../table-choose.ts'
+import { quoteWords, sumRows } from '../table-choose.ts'
 import { sayColumn, UNREAD } from '../table-columns.ts'
 import type { Reading } from '../table-reading.ts'
 import { listTitled, speaksAgainst, textOf } from '../table-titles.ts'
 import { wordParameter } from '../table-words.ts'
+import { offerReadingAs } from './offer-reading.ts'
 import { offerOnlyPaid } from './status-words.ts'
 
 const DAY = 'tanggal'
@@ -51,21 +52,17 @@ function offerColumns(reading: Reading, name: string): SheetButton[] {
     return !find || listTitled(text, find).length > 0
   }
   return columns.flatMap((column): SheetButton | [] => {
-    const { sebagai, words, rows, place } = column
+    const { sebagai, words, rows } = column
     if (sebagai !== '' || namesMonth(column.judul)) return []
     if (sumRows(words.filter(({ text }) => isOwn(text))) * 2 <= rows) return []
-    const label = say('periksa_lembar.kolom.baca', {
-      judul: tellColumn(column),
-      kolom: sayColumn(wanted, name),
-    })
-    const read = { label, sets: { [`kolom.${place}`]: name } }
+    const read = offerReadingAs(column, name, sayColumn(wanted, name))
     const hasUnknown = name === wanted.status?.column && !words.every(({ text }) => isOwn(text))
     const hasPaid = words.some(({ text }) => !wanted.isOut?.(name, text))
     return hasUnknown && hasPaid ? joinButtons([read, ...offerOnlyPaid(column, wanted)]) : read
   })
 }
 
-/** The one column that may say it, or without any, what `forAll` gives. */
+/** For an open field: the only unread column that may answer it, or the suggestion of `forAll` if no column may. */
 function offerLacking(
   reading: Reading,
   name: string | undefined,

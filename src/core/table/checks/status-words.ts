@@ -9,6 +9,7 @@ import type { Chosen, ReadColumn } from '../table-reading.ts'
 import { speaksAgainst } from '../table-titles.ts'
 import { hashWord, wordParameter, wordReader } from '../table-words.ts'
 import type { ShapedSheet } from './doubt-shapes.ts'
+import { offerReadingAs } from './offer-reading.ts'
 import { isRecalled } from './remember-checks.ts'
 import { DISMISSED } from './row-checks.ts'
 import { isUnknownStatus, listShapeHolds, SHAPE_ANSWER, type ShapeHold, UNKNOWN } from './shape-holds.ts'
@@ -122,8 +123,5 @@ function offerColumn(
   { place, sebagai: name }: ReadColumn,
   { wanted }: Chosen,
 ): SheetButton {
-  return {
-    label: say('periksa_lembar.kolom.baca', { judul: tellColumn(other), kolom: sayColumn(wanted, name) }),
-    sets: { [`kolom.${place}`]: '', [`kolom.${other.place}`]: name },
-  }
+  return offerReadingAs(other, name, sayColumn(wanted, name), { [`kolom.${place}`]: '' })
 }

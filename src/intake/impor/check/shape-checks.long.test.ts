@@ -592,6 +592,8 @@ test('the new person of a list whose others live in one village lives there too,
   assert.deepEqual(stored, Array(6).fill('3302162011 PKH'))
   const half = await openRecipients(csv('NIK,Nama,RT', ...rows, ...rowsOf(1290, 'Anyar', '1', '1', '1')))
   assert.match(half.text(), /Perlu dijawab: 3 orang belum cocok/)
+  const sectioned = csv('NIK,Nama,RT', ...rows, 'Cikawung', `${nik(1299)},Warga Jauh,1`)
+  assert.match((await openRecipients(sectioned)).text(), /1 orang belum cocok/)
   const others = rows.map((row) => `${row},Jl. Mawar`)
   for (const far of [
     `${nik(1299)},Warga Jauh,1,Desa Cikawung RT 2`,
@@ -675,6 +677,8 @@ test('a village that every address names is not asked for', async () => {
     )
   assert.match((await openAt('Cikawung', 'Cikawung')).text(), /Desa Cikawung, Pekuncen.*Semua 2 Baru 2/)
   assert.match((await openAt('Cikawung', 'Krajan')).text(), /Semua 2 Perlu dilihat 2/)
+  const moved = csv('NIK,Nama,Alamat', ...rowsOf(1340, 'Omah', '"Desa Cikawung, Kec. Pekuncen"'))
+  assert.doesNotMatch((await open('register', moved, {}, 'pergi')).text(), /Cikawung, Pekuncen/)
   const hamlets = csv('NIK,Nama,Alamat', ...rowsOf(1340, 'Omah', 'Ds. Krajan RT 01', 'Ds. Krajan RT 02'))
   assert.match((await open('register', hamlets)).text(), /Semua 2 Perlu dilihat 2/)
 })

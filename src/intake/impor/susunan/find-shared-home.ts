@@ -19,8 +19,9 @@ export async function findSharedHome(run: ImporRun, asking: Asking): Promise<str
     return ''
   const nikList = guess.columns[susunan.kolom.indexOf('nik')]?.cells ?? []
   const far = nikList.filter((nik) => !nik.startsWith(kode_desa.slice(0, 6)))
+  if (far.length === 0) return nikList.length > 0 ? kode_desa : ''
   const holders = await run.act((act) => findSeenHolders(act, far))
-  return nikList.length > 0 && far.every((nik) => holders.get(nik)) ? kode_desa : ''
+  return far.every((nik) => holders.get(nik)) ? kode_desa : ''
 }
 
 function namesOtherVillage(asking: Asking, kode_desa: string): boolean {

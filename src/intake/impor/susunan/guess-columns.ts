@@ -216,7 +216,7 @@ function takeUnnamed(taken: Taken): void {
     const meaning = column.meaning(byCells, columns[kolom.indexOf('nik')])
     // the head's NIK is repeated like a card's number, and a parent sheet says nothing about one member
     if (column.judul.endsWith(ON_PARENT) || (meaning === 'no_kk' && /\bnik|ktp/i.test(column.judul))) continue
-    if (meaning === 'nik' && isOfOther(column, taken)) continue
+    if (meaning === 'nik' && isAnotherPersonsNik(column, taken)) continue
     if (meaning !== 'tempat_tanggal_lahir' || !kolom.includes('tanggal_lahir')) taken.take(n, meaning, 'isi')
   }
   if (hasPlace(kolom) || !context.placeKind || !context.choices.includes('nama_desa')) return
@@ -227,8 +227,8 @@ function takeUnnamed(taken: Taken): void {
   if (villages) taken.take(columns.indexOf(villages), 'nama_desa', 'isi')
 }
 
-/** "NIK Pengusul" beside the row's own name. */
-function isOfOther({ judul }: Column, { columns, kolom }: Taken): boolean {
+/** Such as "NIK Pengusul", the proposer's, beside the name of the proposed person. */
+function isAnotherPersonsNik({ judul }: Column, { columns, kolom }: Taken): boolean {
   const names = columns[kolom.indexOf('nama_lengkap')]
   return names !== undefined && namesOther(judul) && !hasOwner(judul) && roleOf(judul) !== roleOf(names.judul)
 }

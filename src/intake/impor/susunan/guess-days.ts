@@ -55,7 +55,7 @@ export function withDaysOfDeath(susunan: Susunan, layout: Layout, columns: reado
   return { ...susunan, urutan, kolom_hari, kolom: only < 0 ? kolom : kolom.with(only, 'tanggal_meninggal') }
 }
 
-/** Then it is a list of moves, and no row needs that column for its news. */
+/** True for a short list of people who left, with no deaths or statuses, in which this column dates every row. */
 function datesEveryRow(
   at: number,
   { jenis, kolom }: Susunan,

@@ -2,6 +2,7 @@ import type { SheetCheck } from '../../../platform/lib/formats/table/sheet.ts'
 import type { ChosenColumn } from '../../../platform/lib/formats/table/table-reading.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { readOptionalCell } from '../../../core/penduduk/cells/cell.ts'
+import { offerReadingAs } from '../../../core/table/checks/offer-reading.ts'
 import { listShapeHolds } from '../../../core/table/checks/shape-holds.ts'
 import { sumRows, tellColumn } from '../../../core/table/table-choose.ts'
 import { ADDED_UP, columnLabel } from '../../../core/table/vocabulary/column-names.ts'
@@ -29,10 +30,9 @@ export function offerUnreadColumns(asking: Asking, likely: readonly UnreadOffer[
   if (!first) return []
   const judul = offers.map(({ column }) => `"${tellColumn(column)}"`).join(', ')
   const hal = offers.some(({ mayBeOthers }) => mayBeOthers) ? 'ragu' : 'mirip'
-  const buttons = offers.map(({ column, as }) => ({
-    label: say('periksa_lembar.kolom.baca', { judul: tellColumn(column), kolom: columnLabel(as) }),
-    sets: { ...releaseColumn(asking, as), [`kolom.${column.place}`]: as },
-  }))
+  const buttons = offers.map(({ column, as }) =>
+    offerReadingAs(column, as, columnLabel(as), releaseColumn(asking, as)),
+  )
   const text = say('isi_lembar.tak_dibaca', { judul, hal })
   return [{ state: 'perhatikan', text, column: first.column.place, buttons }]
 }

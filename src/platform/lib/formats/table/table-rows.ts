@@ -50,7 +50,7 @@ export function rowJudge(head: Head): (record: FileRecord) => RowKind {
     if (texts.some((text) => PERSONAL_NUMBER.test(text))) return 'isi'
     if (titles.has(texts.join('\n')) || isHeadAgain(filled, keys)) return 'judul'
     if (isNumbering(filled, head, width)) return 'nomor'
-    if (isTotal(texts) || isTotalForPerson(record, head)) return 'jumlah'
+    if (isTotal(texts) || hasTotalInPlaceOfNik(record, head)) return 'jumlah'
     if (texts.length <= SIGNERS_MAX) {
       // one row of names follows the offices of those who sign
       const isSigner =
@@ -97,8 +97,7 @@ function isTotal(texts: readonly string[]): boolean {
   return TOTAL.test(texts.find((text) => /\p{L}/u.test(text)) ?? '') && !/^\d{6}/.test(texts[0] ?? '')
 }
 
-/** A total's label stands where the NIK belongs, and no name beside it. */
-function isTotalForPerson({ cells }: FileRecord, { names }: Head): boolean {
+function hasTotalInPlaceOfNik({ cells }: FileRecord, { names }: Head): boolean {
   const name = cells[names.findIndex((one) => one === 'nama' || one === 'nama_lengkap')]
   return TOTAL.test(cells[names.indexOf('nik')] ?? '') && !name?.trim()
 }
