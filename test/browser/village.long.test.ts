@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { join } from 'node:path'
 import { after, test } from 'node:test'
 import { codeAt } from '../../src/platform/lib/codes/totp.ts'
+import { readBase32 } from '../support/accounts.ts'
 import { root } from '../support/cluster.ts'
 import { inventOpenSidRows } from '../support/files/opensid-export.ts'
 import { readSheets } from '../support/files/read-sheets.ts'
@@ -45,13 +46,6 @@ const csvOf = (list: readonly object[]) =>
 async function nextCode() {
   await site.setMinute(DAY, (minute += 1))
   return codeAt(secret, Math.floor((Date.parse(`${DAY}T09:00:00+07:00`) + minute * 60_000) / 30_000))
-}
-
-function readBase32(text: string) {
-  const bits = text
-    .replaceAll(' ', '')
-    .replaceAll(/./g, (one) => 'ABCDEFGHIJKLMNOPQRSTUVWXYZ234567'.indexOf(one).toString(2).padStart(5, '0'))
-  return Buffer.from((bits.match(/.{8}/g) ?? []).map((byte) => Number.parseInt(byte, 2)))
 }
 
 async function home(who: Clerk) {

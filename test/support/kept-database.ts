@@ -2,7 +2,7 @@
 import pg from 'pg'
 import { createSequenceClock } from './clock.ts'
 import type { TestDatabase } from './database.ts'
-import { atLaneEnd, noteUsedDatabase } from './lane.ts'
+import { atLaneEnd } from './lane.ts'
 
 const CATALOGUES = ['class', 'attribute', 'constraint', 'policy', 'proc', 'statistic', 'trigger'].map(
   (name) => `pg_${name}`,
@@ -20,7 +20,6 @@ let spare: (() => TestDatabase) | undefined
 export function takeKeptDatabase(): TestDatabase | undefined {
   const found = spare?.()
   spare = undefined
-  if (found) noteUsedDatabase()
   return found
 }
 

@@ -1,5 +1,5 @@
 import { AsyncLocalStorage } from 'node:async_hooks'
-import { appendFileSync, mkdirSync } from 'node:fs'
+import { mkdirSync } from 'node:fs'
 import { registerHooks } from 'node:module'
 import { join } from 'node:path'
 import { after as afterAlone, type TestContext, test as testAlone } from 'node:test'
@@ -67,15 +67,7 @@ export function atFileStart(reset: () => unknown): void {
   resets.push(reset)
 }
 
-let current = ''
-
-/** Tells the run that this file took over an earlier file's database. */
-export function noteUsedDatabase(): void {
-  appendFileSync(join(clusterHome(), 'bekas'), `${current}\n`)
-}
-
 async function runFile(file: string, context: TestContext): Promise<void> {
-  current = file
   for (const reset of resets) reset()
   const loaded = Promise.withResolvers<void>()
   const hooks: (() => unknown)[] = []

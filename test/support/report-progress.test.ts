@@ -27,7 +27,6 @@ function reportFile(file: string, { later = '', total = 1, maySkip = true }) {
     import { Report } from '${import.meta.resolve('./report-progress.ts')}'
     const report = new Report(${total}, console.log, { maySkip: ${maySkip} })
     await report.follow(run({ files: [${JSON.stringify(lane)}] }))
-    console.log('repeat:', report.listRepeatable(['a.test.ts']).join(), '| new:', report.listRepeatable([]).join())
     console.log(report.close() ? 'green' : 'red')`,
   )
   const { NODE_TEST_CONTEXT: _lane, ...env } = process.env
@@ -59,12 +58,6 @@ test('a skipped test is named, and fails the run in CI', () => {
     `t.test('one', { todo: true }, () => {})`,
   ])
     assert.match(reportFile(file, { maySkip: false }), /every test must run[^]*1 skipped\nred\n$/, file)
-})
-
-test('a failed file is repeated only if its database was used, and nothing else went wrong', () => {
-  const failing = 'throw new Error("order")'
-  assert.match(report(failing), /repeat: a\.test\.ts \| new: \n/)
-  for (const printed of [report(''), report(failing, '', 2)]) assert.match(printed, /repeat: {2}\|/)
 })
 
 test('a file without a test fails the run', () => {

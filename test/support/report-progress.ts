@@ -6,8 +6,6 @@ const STEPS = 20
 const SLOWEST = 5
 /** Up to so many files, every test is printed. */
 const FEW_FILES = 10
-/** More failed files than this are no accident of their databases. */
-const MOST_REPEATED = 3
 
 type Result = Extract<TestEvent, { type: 'test:pass' | 'test:fail' }>
 
@@ -22,7 +20,6 @@ export class Report {
   readonly #skips = new Set<string>()
   readonly #counts = { passed: 0, failed: 0, skipped: 0 }
   #stderr = ''
-  #hasCrashed = false
 
   /** Unless `maySkip`, a skipped test fails the run. */
   constructor(total: number, print: (line: string) => void, { maySkip }: { maySkip: boolean }) {
@@ -54,16 +51,6 @@ export class Report {
   /** The seconds of each file that has passed. */
   listDurations(): [file: string, seconds: number][] {
     return this.#files.filter(({ hasFailed }) => !hasFailed).map(({ name, seconds }) => [name, seconds])
-  }
-
-  /** The failed files, if a used database may be the only reason for which the run failed. */
-  listRepeatable(onUsed: readonly string[]): string[] {
-    const failed = this.#files.filter(({ hasFailed }) => hasFailed)
-    const isWhole =
-      this.#files.length === this.#total && !this.#hasCrashed && (this.#maySkip || this.#counts.skipped === 0)
-    const mayRepeat =
-      isWhole && failed.length <= MOST_REPEATED && failed.every(({ name }) => onUsed.includes(name))
-    return mayRepeat ? failed.map(({ name }) => name) : []
   }
 
   /** Prints the summary. True when every file has run, and nothing has failed or was skipped without leave. */
@@ -106,7 +93,7 @@ export class Report {
 
   #endFile({ type, data: { name, details } }: Result, lines: readonly string[], hasTests: boolean): void {
     // a lane reports itself when it found no file, or has crashed
-    if (!name.includes('.test.')) return void (this.#hasCrashed ||= type === 'test:fail')
+    if (!name.includes('.test.')) return
     if (type === 'test:pass' && !hasTests) {
       this.#counts.failed += 1
       this.#print(`${name} has no test.`)

@@ -1,5 +1,5 @@
 // Runs the test files on their own PostgreSQL. Started by bin/test.mjs, with its arguments.
-import { appendFileSync, readFileSync, writeFileSync } from 'node:fs'
+import { writeFileSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import { join } from 'node:path'
 import { run } from 'node:test'
@@ -22,7 +22,7 @@ const NODE_FLAGS = [
  * A lane is a process that takes test files as long as there are any. Two for each
  * processor, because they often wait for the database or for programs that they have started.
  */
-async function runLanes(files: readonly string[]): Promise<{ report: Report; onUsed: string[] }> {
+async function runFiles(files: readonly string[]): Promise<boolean> {
   const text = `import '${import.meta.resolve('./light-hooks.ts')}'
 const { runLane } = await import('${import.meta.resolve('./lane.ts')}')
 await runLane(${JSON.stringify(files)})
@@ -33,40 +33,19 @@ await runLane(${JSON.stringify(files)})
   const report = new Report(files.length, console.log, { maySkip: !isCi(process.env) })
   try {
     const lane = join(clusterHome(), 'jalur.mjs')
-    const used = join(clusterHome(), 'bekas')
     writeFileSync(lane, text)
-    writeFileSync(used, '')
     const length = Math.min(files.length, availableParallelism() * 2)
     console.log(`Test files: ${files.length}. Every test and its time will be in .setara/test.log.`)
     // one run for each lane, because a run reports only its first file as it goes
     const options = { files: [lane], execArgv: NODE_FLAGS, signal: stopping.signal }
     await Promise.all(Array.from({ length }, () => report.follow(run(options))))
-    return { report, onUsed: readFileSync(used, 'utf8').split('\n') }
   } finally {
     undo()
     await stop()
   }
-}
-
-/**
- * A used database returns unsorted rows in an order that depends on the files before, and those differ from run to run.
- * So a file that fails on one is judged on a new database.
- */
-async function runFiles(files: readonly string[]): Promise<boolean> {
-  const log = join(root, '.setara', 'test.log')
-  const { report, onUsed } = await runLanes(files)
-  writeFileSync(log, `${report.log.join('\n')}\n`)
+  writeFileSync(join(root, '.setara', 'test.log'), `${report.log.join('\n')}\n`)
   if (process.argv.includes('--record')) recordDurations(report.listDurations())
-  if (report.close()) return true
-  const repeatable = report.listRepeatable(onUsed)
-  for (const file of repeatable) {
-    console.log(`${file} failed on a used database, and runs again on a new one.`)
-    const { report: alone } = await runLanes([file])
-    appendFileSync(log, `${alone.log.join('\n')}\n`)
-    if (!alone.close()) return false
-    console.log(`Mend ${file}: it depends on the order of unsorted rows, or fails by chance.`)
-  }
-  return repeatable.length > 0
+  return report.close()
 }
 
 function readPlan(): RunPlan {

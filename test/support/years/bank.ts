@@ -7,6 +7,7 @@ import { readTotals } from '../../../src/benefits/pembayaran/reconcile/totals.ts
 import { walkLines } from '../../../src/benefits/pembayaran/reconcile/walk-lines.ts'
 import { addPeriode } from '../../../src/core/periode/wib.ts'
 import { sumBy } from '../../../src/platform/lib/sum.ts'
+import { uuidFrom } from '../../../src/platform/lib/uuid.ts'
 import { openCase } from '../browser.ts'
 import { act } from '../regency.ts'
 import { type Office, officersOf, signIn } from './office.ts'
@@ -65,16 +66,21 @@ export class Bank {
       )
       const own = (all: readonly Row[]): Row[] => all.filter(({ kode_kabkota }) => kode_kabkota === kode)
       const plants = [...PLANTS]
-      const outcomes = own(rows).map((row): [Row, Outcome] => {
+      // a list is sorted by its references, which differ from run to run
+      const turnOf = ({ nama, periode }: Row): string => uuidFrom(nama, periode)
+      const shuffled = own(rows).toSorted((a, b) => turnOf(a).localeCompare(turnOf(b)))
+      const outcomes = shuffled.map((row): [Row, Outcome] => {
         const payee = people.get(row.nama) ?? assert.fail(row.nama)
+        const living = [...people.values()].filter((one) => one.family === payee.family && !one.isDead)
+        const scene = { payee, dead, livesAlone: living.length < 2 }
         const honest = this.#payLine(row)
         const [said] = honest.said
         const at =
           said && row.program === 'BPNT' && row.isForBank && payee.nik
-            ? plants.findIndex((plant) => plant.fits?.({ payee, dead }) ?? true)
+            ? plants.findIndex((plant) => plant.fits?.(scene) ?? true)
             : -1
         const [plant] = at < 0 ? [] : plants.splice(at, 1)
-        return [row, plant && said ? plant.pay(said, { payee, dead }) : honest]
+        return [row, plant && said ? plant.pay(said, scene) : honest]
       })
       const late = own(arrears).map((row): [Row, Outcome] => [
         row,

@@ -33,6 +33,7 @@ export interface Outcome {
 interface Scene {
   payee: Person
   dead: readonly Person[]
+  livesAlone: boolean
 }
 
 interface Plant {
@@ -47,8 +48,14 @@ function findRelative({ payee, dead }: Scene): Person | undefined {
   return dead.find(({ family }) => family === payee.family)
 }
 
+/** What is unpaid is written off when its payee dies alone, and this bank's own account knows no write-offs. */
+const hasFamily = ({ livesAlone }: Scene): boolean => !livesAlone
+
 function unpaid(keadaan: string, jenis: FindingKind, after = 0): Plant {
-  return { pay: (row) => ({ said: [{ ...row, keadaan }], short: AMOUNT, findings: [{ jenis, after }] }) }
+  return {
+    fits: hasFamily,
+    pay: (row) => ({ said: [{ ...row, keadaan }], short: AMOUNT, findings: [{ jenis, after }] }),
+  }
 }
 
 /** Each month every one of these befalls one row of Sembako in each regency, as far as there are rows. */
@@ -70,13 +77,14 @@ export const PLANTS: readonly Plant[] = [
     }),
   },
   {
+    fits: hasFamily,
     pay: (row) => ({
       said: [{ ...row, jumlah: AMOUNT - 25_000 }],
       short: 25_000,
       findings: [{ jenis: 'kurang' }],
     }),
   },
-  { pay: () => ({ said: [], short: AMOUNT, findings: [{ jenis: 'tanpa_kabar' }] }) },
+  { fits: hasFamily, pay: () => ({ said: [], short: AMOUNT, findings: [{ jenis: 'tanpa_kabar' }] }) },
   unpaid('KKS belum didistribusikan', 'kartu'),
   unpaid('tidak transaksi', 'tidak_dipakai', 30),
   unpaid('gagal omspan', 'gagal'),
@@ -89,6 +97,7 @@ export const PLANTS: readonly Plant[] = [
     }),
   },
   {
+    fits: hasFamily,
     pay: (row, { payee }) => ({
       said: [{ ...row, nik: payee.nik ?? '', nama: 'Xaverius Quintus' }],
       excess: AMOUNT,

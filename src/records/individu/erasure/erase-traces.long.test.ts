@@ -295,9 +295,9 @@ test('a refusal’s reason and a move’s destination are encrypted, also those 
   }
   assert.deepEqual([await countPlain(), await countRead()], [0, 3])
   await upgrade()
-  assert.equal(await countPlain(), 1, 'what waits can still be confirmed after a rollback')
+  assert.equal(await countPlain(), 0, 'also what still waits')
   await sendOffice(regency, 'hendra', recordPindahKeluar, { peristiwa_id: taken })
-  assert.equal(await countPlain(), 1)
+  assert.equal(await countPlain(), 0)
   await upgrade()
   assert.deepEqual([await countPlain(), await countRead()], [0, 4])
   await carryOut()
