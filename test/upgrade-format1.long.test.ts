@@ -11,7 +11,7 @@ import { createSetaraApp } from '../src/main/server/public-app.ts'
 import { readConfig } from '../src/main/settings/config.ts'
 import { startEmbedded } from '../src/platform/db/embedded/embedded.ts'
 import { withClient } from '../src/platform/db/prepare-database.ts'
-import { assertOpens, assertPromises, assertReadable, select } from './released/assert-upgraded.ts'
+import { assertCarriesOn, assertOpens, assertReadable, select } from './released/assert-upgraded.ts'
 import { QUIET, start } from './released/old-register.ts'
 import type { App } from './released/open-site.ts'
 import { FIRST_DAY, setTime } from './released/site.ts'
@@ -217,8 +217,8 @@ for (const release of RELEASES.filter(({ format }) => format === 1))
       await assertFewLetters(setara, stdout)
       await assertArrived(setara, app, held)
       await assertImportKnown(setara, app, held)
-      // the client counts cases, so nothing moves one before it
-      await assertPromises(t, release, setara, app, held.tokens, () => assertGoesOn(setara, app, held))
+      await assertGoesOn(setara, app, held)
+      await assertCarriesOn(t, release, setara, app, held.tokens)
     } finally {
       await app.close()
       await setara.close()

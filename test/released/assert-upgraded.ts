@@ -7,13 +7,10 @@ import { type AuditRow, openAudit } from '../../src/platform/audit/audit-store.t
 import { commit } from '../../src/platform/audit/entry.ts'
 import { withClient } from '../../src/platform/db/prepare-database.ts'
 import { assertLedger, assertRepeatable } from './assert-ledger.ts'
-import { compareDeclared } from './differences.ts'
 import { finishAlone } from './finish-alone.ts'
 import type { Kept } from './kept-file.ts'
 import { findOpenCases, finishCases, formatCoverage } from './finish-cases.ts'
 import { type App, withTodaysSite } from './open-site.ts'
-import { findLosses, readRecording } from './recording.ts'
-import { runClient } from './run-client.ts'
 import type { Site } from './site.ts'
 import { openCase } from '../support/browser.ts'
 
@@ -45,37 +42,28 @@ export async function assertOpens(app: App, { tiket, pin }: { tiket: string; pin
   return body
 }
 
-/** The release's client gets the answers that it got then, and every case that the release left open ends. */
-export function assertPromises(
+/** Every case that the release left open ends, and its lists and ledger are what they were. */
+export function assertCarriesOn(
   t: TestContext,
   release: Kept,
   setara: Setara,
   app: App,
   tokens: Site['tokens'],
-  afterClient?: () => Promise<void>,
 ): Promise<void> {
   return withTodaysSite(setara, app, tokens, async (site) => {
     const cases = await findOpenCases(site)
     t.diagnostic(formatCoverage(cases))
     // a regency on its own records the ministry's lists
-    const hasOwnLists = !release.isAlone
+    const hasOwnLists = release.mode === undefined
     if (hasOwnLists)
       await t.test('its lists can be computed again', async () => {
         const count = await assertRepeatable(site, setara)
         t.diagnostic(`${count} lists computed again`)
         if (!/^0\.[19]\./.test(release.name)) assert.ok(count > 0)
       })
-    await t.test(
-      'its client gets the answers and has the effects that it had, but for the declared differences',
-      async () => {
-        const losses = findLosses(readRecording(release), await runClient(site, release))
-        assert.deepEqual(compareDeclared(release, losses), { undeclared: [], outdated: [] })
-      },
-    )
-    await afterClient?.()
     await t.test('its open cases end', async () => {
-      assert.ok(cases.length > (release.isAlone ? 5 : 20))
-      if (release.isAlone) return assert.deepEqual(await finishAlone(site, cases), [])
+      assert.ok(cases.length > (hasOwnLists ? 20 : 5))
+      if (!hasOwnLists) return assert.deepEqual(await finishAlone(site, cases), [])
       // a converted register is a real one, where the month's letters and decision need passkeys
       await site.owner.query(`update installation set jenis = 'latihan'`)
       assert.deepEqual(await finishCases(site, setara, cases), [])

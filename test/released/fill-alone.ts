@@ -14,9 +14,8 @@ import { bukti, takeMove } from './take-move.ts'
 const BEGUN = '2026-11-03'
 const TEAM = ['admin', 'kepala', 'verifikator', 'verifikator_lain', 'operator', 'lapangan', 'faskes'] as const
 /** The first people receive BPNT. */
-export const RECIPIENTS = 8
-/** The people before this one are the client's. */
-export const FIRST_PROPOSED = 20
+const RECIPIENTS = 8
+const FIRST_PROPOSED = 20
 
 /** An empty register of the release in `folder`, set as `pasang --pihak sendiri` does. It is for practice, so that tokens may sign. */
 export async function installAlone(folder: string, env: OldRegister['env']): Promise<OldRegister> {
@@ -79,7 +78,7 @@ async function appointTeam(site: Site): Promise<void> {
 }
 
 /** Proposals for these people of `createPerson`, ready for the letter. */
-export async function proposeVerified(
+async function proposeVerified(
   site: Site,
   first: number,
   count: number,

@@ -2,16 +2,16 @@ import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { type Release, RELEASES } from '../support/repository/release.ts'
 
-/** One of a release's registers: with all parties, or of a regency on its own. */
+/** One of a release's registers: of a regency on its own, of a village, or without `mode` one with all parties. */
 export interface Kept extends Release {
-  isAlone?: boolean
+  mode?: 'alone' | 'village'
 }
 
-/** The stored registers of a regency on its own. */
-export const ALONE: readonly Kept[] = RELEASES.map((release) => ({ ...release, isAlone: true })).filter(
-  (kept) => existsSync(fileOf(kept, 'register.json.br')),
-)
+/** The stored registers of this mode, oldest first. */
+export function listKept(mode: NonNullable<Kept['mode']>): Kept[] {
+  return RELEASES.map((release) => ({ ...release, mode })).filter((kept) => existsSync(fileOf(kept)))
+}
 
-export function fileOf({ commit, isAlone }: Kept, part: 'register.json.br' | 'client.tsv'): string {
-  return join(import.meta.dirname, `${commit.slice(0, 8)}${isAlone ? '.alone' : ''}.${part}`)
+export function fileOf({ commit, mode }: Kept): string {
+  return join(import.meta.dirname, `${commit.slice(0, 8)}${mode ? `.${mode}` : ''}.register.json.br`)
 }

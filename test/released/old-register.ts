@@ -4,8 +4,6 @@ import { once } from 'node:events'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { root } from '../support/cluster.ts'
-import type { Release } from '../support/repository/release.ts'
 
 export const QUIET = { SETARA_PORT: '0', SETARA_LOG: 'silent', DATABASE_URL: '' }
 
@@ -13,28 +11,17 @@ export const QUIET = { SETARA_PORT: '0', SETARA_LOG: 'silent', DATABASE_URL: '' 
 export interface OldRegister {
   env: { SETARA_DATA: string; DATABASE_URL: string }
   tokens: Readonly<Record<string, string>>
-  /** What the demo printed; for format 1, the JSON of fill-format1.mjs. */
+  /** What was printed or noted while it was filled, such as tickets; for format 1 as JSON. */
   screen: string
 }
 
 /** Lets the release that is unpacked in `folder` play a month. */
-export async function fillRegister(
-  { format }: Release,
-  folder: string,
-  env: OldRegister['env'],
-): Promise<OldRegister> {
-  const keluarga = format === 1 ? '100' : '40'
+export async function fillRegister(folder: string, env: OldRegister['env']): Promise<OldRegister> {
   const played = await finish(
     folder,
-    ['bin/setara.mjs', 'bulan', '--periode', '2026-11', '--keluarga', keluarga],
+    ['bin/setara.mjs', 'bulan', '--periode', '2026-11', '--keluarga', '40'],
     env,
   )
-  if (format === 1) {
-    const script = join(root, 'test', 'support', 'repository', 'fill-format1.mjs')
-    const printed = await finish(folder, ['--import', './bin/tsx-hook.mjs', script], env)
-    const screen = printed.slice(printed.indexOf('{"tokens"'))
-    return { env, screen, tokens: JSON.parse(screen).tokens }
-  }
   const notes = readFileSync(join(env.SETARA_DATA, 'contoh', '3201-2026-11', 'bulan.json'), 'utf8')
   return { env, screen: played, tokens: JSON.parse(notes).tokens }
 }

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto'
 import type { Person } from './people.ts'
 import { printLetter, signLetters } from './sign-letter.ts'
-import { call, callAct, KABKOTA, type Site } from './site.ts'
+import { callAct, KABKOTA, send, type Site } from './site.ts'
 
 /** A verifier enters an absent party's document, and the head confirms it. */
 export async function recordOutside(site: Site, label: string, path: string, input: object): Promise<void> {
@@ -26,7 +26,7 @@ export async function handOver(site: Site): Promise<void> {
 export async function answerByFile(site: Site, program: string, people: readonly Person[]): Promise<void> {
   const [label, jawaban_id] = [`answer ${program}`, randomUUID()]
   const file = `NIK,Nama,Status\n${people.map(({ nik, nama_lengkap }) => `${nik},${nama_lengkap},DITERIMA\n`).join('')}`
-  const { json } = await call(site, label, 'verifikator', '/api/v1/berkas', Buffer.from(file))
+  const { json } = await send(site, 'verifikator', '/api/v1/berkas', Buffer.from(file))
   await callAct(site, label, 'verifikator', 'jawaban/checkJawaban', {
     peristiwa_id: jawaban_id,
     cakupan: 'sebagian',

@@ -18,7 +18,7 @@ const FAMILY =
   'Lestari Handayani Kurnia Maryati Susanti Wahyuni Rohaeti Fatimah Utami Zubaedah Anggraeni Permata Wigati Nurhasanah'.split(
     ' ',
   )
-/** Those after them are left for the client's own files. */
+/** Those after them are left for other files. */
 export const IMPORTED = 176
 
 /** The nth of some women in one village, each with her own name and birthday. */
@@ -32,7 +32,7 @@ export function createPerson(n: number): Person {
 }
 
 /** A CSV file of these people, who each live alone. */
-export function formatPeople(first: number, count: number): string {
+function formatPeople(first: number, count: number): string {
   const rows = Array.from({ length: count }, (_, at) => {
     const { nik, nama_lengkap, tanggal_lahir } = createPerson(first + at)
     return `${nik},320101010120${nik.slice(-4)},${nama_lengkap},${tanggal_lahir},P,Sukaesih,KEPALA KELUARGA,Kampung Sawah ${at + 1},${DESA}\n`
@@ -41,12 +41,12 @@ export function formatPeople(first: number, count: number): string {
 }
 
 /** The same with a column `keterangan`, and one person for each of its cells. */
-export function formatRemarked(first: number, remarks: readonly string[]): string {
+function formatRemarked(first: number, remarks: readonly string[]): string {
   return addColumn(formatPeople(first, remarks.length), ['keterangan', ...remarks])
 }
 
 /** `cells`: the heading, then one for each row. */
-export function addColumn(file: string, cells: readonly string[]): string {
+function addColumn(file: string, cells: readonly string[]): string {
   const lines = file.trimEnd().split('\n')
   return lines.map((line, at) => `${line},"${cells[at]}"\n`).join('')
 }

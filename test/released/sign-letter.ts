@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import sharp from 'sharp'
-import { call, callAct, KABKOTA, lookUp, type Site } from './site.ts'
+import { callAct, KABKOTA, lookUp, send, type Site } from './site.ts'
 
 /** Freezes the month's list and prints its letter. */
 export async function printLetter(site: Site, kegiatan: string): Promise<void> {
@@ -21,10 +21,9 @@ export async function signLetters(site: Site): Promise<void> {
     `select pengesahan_id, kode_cek from pengesahan where status = 'beku' order by kegiatan`,
   )
   for (const batch of rows) {
-    await call(site, 'letter', 'kepala', `/petugas/pengesahan/${batch.pengesahan_id}/surat.pdf`)
-    const { json } = await call(
+    await send(site, 'kepala', `/petugas/pengesahan/${batch.pengesahan_id}/surat.pdf`)
+    const { json } = await send(
       site,
-      'letter',
       'verifikator_lain',
       '/api/v1/berkas',
       await createScan(batch.pengesahan_id),
@@ -37,7 +36,7 @@ export async function signLetters(site: Site): Promise<void> {
 }
 
 /** A picture that differs from letter to letter. */
-export function createScan(pengesahan_id: string): Promise<Buffer> {
+function createScan(pengesahan_id: string): Promise<Buffer> {
   const background = `#${pengesahan_id.slice(-6)}`
   return sharp({ create: { width: 600, height: 850, channels: 3, background } })
     .png()

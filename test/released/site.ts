@@ -3,7 +3,6 @@ import { randomUUID } from 'node:crypto'
 import type pg from 'pg'
 import { setClock } from '../../src/platform/db/schema/clock.ts'
 import type { Ended } from '../support/command.ts'
-import { describeAnswer, describeOutput, type Recording } from './recording.ts'
 
 /** The day after the last one that a release's demo of November plays. */
 export const FIRST_DAY = '2026-12-03'
@@ -20,14 +19,12 @@ export interface Site {
   /** Sets the clock, and looks up ids that an officer reads on a page. */
   owner: pg.Client
   hari: string
-  /** Gets the answer to each named call. */
-  recording?: Recording
   runCommand(argv: readonly string[]): Promise<Ended>
   /** Resolves when the queued jobs are done. */
   settle(): Promise<void>
 }
 
-export interface Answer {
+interface Answer {
   status: number
   type: string
   bytes: Buffer
@@ -35,9 +32,9 @@ export interface Answer {
   json: Readonly<Record<string, unknown>> & { hasil?: Readonly<Record<string, string>> }
 }
 
-/** A GET, or a POST of JSON, of CSV (a string) or of a file. `who` is '' for the public. */
-export async function send(site: Site, who: string, path: string, body?: object | string): Promise<Answer> {
-  const headers = new Headers(who === '' ? {} : { authorization: `Bearer ${site.tokens[who]}` })
+/** A GET, or a POST of JSON or of a file. */
+export async function send(site: Site, who: string, path: string, body?: object): Promise<Answer> {
+  const headers = new Headers({ authorization: `Bearer ${site.tokens[who]}` })
   const packed = body === undefined ? null : pack(body)
   const method = packed ? 'POST' : 'GET'
   const response = await fetch(`${site.address}${path}`, { method, headers, body: packed })
@@ -51,29 +48,12 @@ export async function send(site: Site, who: string, path: string, body?: object 
   }
 }
 
-function pack(body: object | string): Blob {
-  if (typeof body === 'string') return new Blob([body], { type: 'text/csv' })
+function pack(body: object): Blob {
   if (Buffer.isBuffer(body)) return new Blob([new Uint8Array(body)], { type: 'application/octet-stream' })
   return new Blob([JSON.stringify(body)], { type: 'application/json' })
 }
 
-/** Sends a request, and records its answer under `label` and the address. */
-export async function call(
-  site: Site,
-  label: string,
-  who: string,
-  path: string,
-  body?: object | string,
-): Promise<Answer> {
-  const answer = await send(site, who, path, body)
-  const address = path.replaceAll(/[0-9a-f-]{36}|(?<=kode_cek=)[^&]+/g, ':')
-  keep(site, `${label}: ${who || 'public'} ${body === undefined ? 'GET' : 'POST'} ${address}`, () =>
-    describeAnswer(answer),
-  )
-  return answer
-}
-
-/** Calls an act of the officers' API, which must succeed. */
+/** Calls an act of the officers' API, which must succeed. `label` names the story in a failure. */
 export async function callAct(
   site: Site,
   label: string,
@@ -81,25 +61,9 @@ export async function callAct(
   path: string,
   input: object,
 ): Promise<Answer['json']> {
-  const answer = await call(site, label, who, `/api/v1/${path}`, { peristiwa_id: randomUUID(), ...input })
+  const answer = await send(site, who, `/api/v1/${path}`, { peristiwa_id: randomUUID(), ...input })
   assert.equal(answer.status, 200, `${label}: ${who} ${path} ${String(answer.bytes)}`)
   return answer.json
-}
-
-/** Runs a command, and records its exit code and output. */
-export async function callCommand(site: Site, ...argv: string[]): Promise<Ended> {
-  const ended = await site.runCommand(argv)
-  const stdout = ended.stdout.replaceAll(site.home, 'DATA')
-  keep(site, `setara ${argv.join(' ').replaceAll(site.home, 'DATA')}`, () =>
-    describeOutput(ended.code, stdout),
-  )
-  return ended
-}
-
-function keep({ recording }: Site, name: string, describe: () => string[]): void {
-  let free = name
-  for (let n = 2; recording?.has(free); n++) free = `${name} (${n})`
-  recording?.set(free, describe())
 }
 
 /** The first column of a query's rows. */

@@ -39,12 +39,12 @@ export async function storeRegister(kept: Kept, { env, tokens, screen }: OldRegi
     files: Object.fromEntries(files),
   } satisfies Stored)
   for (const path of [dirname(home), root]) assert.ok(!json.includes(path), `the register names ${path}`)
-  writeFileSync(fileOf(kept, 'register.json.br'), brotliCompressSync(json))
+  writeFileSync(fileOf(kept), brotliCompressSync(json))
 }
 
 /** Creates the database and the folder that `env` names, as the release left them. Nothing is migrated. */
 export async function restoreRegister(kept: Kept, env: OldRegister['env']): Promise<OldRegister> {
-  const json = String(brotliDecompressSync(readFileSync(fileOf(kept, 'register.json.br'))))
+  const json = String(brotliDecompressSync(readFileSync(fileOf(kept))))
   const { tokens, screen, dump, files }: Stored = JSON.parse(json)
   for (const [name, content] of Object.entries(files)) {
     const path = join(env.SETARA_DATA, name)

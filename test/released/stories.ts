@@ -7,15 +7,11 @@ import { bukti, type Move, REFUSAL, takeMove } from './take-move.ts'
 /** Opens a case, and returns its id. */
 type Open = (site: Site, label: string, person: Person & { individu_id: string }) => Promise<string>
 
-/** A case and its steps, in requests that every release since 0.9.0 takes. */
-export interface Story {
+/** A case and its steps. */
+interface Story {
   name: string
   open: Open
   moves: readonly Move[]
-  /** Only for releases that have this act. */
-  needs?: string
-  /** Matches the commits of releases that refused it. */
-  refusedBy?: RegExp
 }
 
 const VISIT = 'lapangan recordVerifikasiLapangan'
@@ -61,25 +57,21 @@ export const STORIES: readonly Story[] = [
     name: 'perubahan pembayaran',
     open: correct('pembayaran', 'Belum cair.'),
     moves: [TRACE],
-    needs: 'tracePerubahan',
   },
   {
     name: 'perubahan pindah',
     open: correct('pindah', 'RT 09 RW 02'),
     moves: [TRACE],
-    needs: 'movePerubahan',
   },
   {
     name: 'perubahan desil',
     open: correct('desil', 'Saya tidak bekerja lagi.'),
     moves: ['verifikator visitPerubahan'],
-    needs: 'visitPerubahan',
   },
   {
     name: 'perubahan hapus',
     open: correct('hapus', 'Hapus data saya.'),
     moves: ['verifikator weighErasure usul_dihapus'],
-    needs: 'weighErasure',
   },
   {
     name: 'kelayakan',
@@ -108,8 +100,8 @@ export const STORIES: readonly Story[] = [
       'verifikator verifyPbi diusulkan',
     ],
   },
-  { name: 'pbi hapus', open: endInsurance('waiting'), moves: [], refusedBy: /^(8eae470d|3a4926d1)/ },
-  { name: 'pbi hapus confirmed', open: endInsurance('confirmed'), moves: [], needs: 'confirmCatatan' },
+  { name: 'pbi hapus', open: endInsurance('waiting'), moves: [] },
+  { name: 'pbi hapus confirmed', open: endInsurance('confirmed'), moves: [] },
   {
     name: 'pbi darurat',
     open: reactivate('darurat'),
@@ -125,26 +117,22 @@ export const STORIES: readonly Story[] = [
       'verifikator answerPelayanan ditindaklanjuti',
       'verifikator withdrawPelayanan dicabut',
     ],
-    needs: 'askPelayanan',
   },
   {
     name: 'pelayanan khusus',
     open: askService('tempat_aman'),
     moves: ['verifikator sendPelayanan'],
-    needs: 'askPelayanan',
   },
   { name: 'kejadian', open: declareDisaster, moves: ['pusdatin closePendataan'] },
   {
     name: 'sanggahan diskriminatif',
     open: object('aset'),
     moves: ['verifikator dismissSanggahan'],
-    needs: 'dismissSanggahan',
   },
   {
     name: 'keberatan catatan',
     open: contestStop,
     moves: ['verifikator_lain reviewKeberatan'],
-    needs: 'confirmCatatan',
   },
 ]
 

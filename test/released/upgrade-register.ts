@@ -9,7 +9,7 @@ import { createSetaraApp } from '../../src/main/server/public-app.ts'
 import { readConfig } from '../../src/main/settings/config.ts'
 import { countRows } from '../../src/platform/cadangan/count-rows.ts'
 import { withClient } from '../../src/platform/db/prepare-database.ts'
-import { assertOpens, assertPromises, assertReadable } from './assert-upgraded.ts'
+import { assertCarriesOn, assertOpens, assertReadable } from './assert-upgraded.ts'
 import type { Kept } from './kept-file.ts'
 import { QUIET } from './old-register.ts'
 import { withReleasedSite } from './open-site.ts'
@@ -25,20 +25,9 @@ export async function upgradeRegister(
   release: Kept,
   { isInUse = false } = {},
 ): Promise<void> {
-  const place = mkdtempSync(join(tmpdir(), 'setara-rilis-'))
-  const server = await openServer()
-  const name = `rilis_${process.pid}_${release.commit.slice(0, 8)}${release.isAlone ? '_s' : ''}`
-  const env = { ...QUIET, SETARA_DATA: join(place, name), DATABASE_URL: within(server.nodes[0], name) }
-  const count = () => withClient(env.DATABASE_URL, (admin) => countRows(admin, 'public'))
   let setara: Setara | undefined
-  t.after(async () => {
-    await setara?.close()
-    await dropDatabase(server, name)
-    await server.close()
-    rmSync(place, { recursive: true })
-  })
-  const old = await restoreRegister(release, env)
-  const before = await count()
+  t.after(() => setara?.close())
+  const { place, env, old, assertNothingLost } = await restoreForTest(t, release)
   const open = async () => {
     setara ??= await openSetara(readConfig(env))
     return setara
@@ -50,20 +39,40 @@ export async function upgradeRegister(
   }
 
   setara = await open()
-  const now = await count()
-  const lost = Object.keys(before).filter((table) => (now[table] ?? 0) < (before[table] ?? 0))
-  assert.deepEqual(lost, [])
-  assert.equal(now['migrasi'], readdirSync(join(root, 'migrations')).length)
+  await assertNothingLost()
   await assertReadable(setara)
   const app = createSetaraApp(setara)
   const tickets = [...old.screen.matchAll(/tiket (\w+) +PIN (\d+)/g)]
   assert.ok(tickets.length > 0, old.screen)
   for (const [, tiket = '', pin = ''] of tickets) await assertOpens(app, { tiket, pin })
   try {
-    await assertPromises(t, release, setara, app, old.tokens)
+    await assertCarriesOn(t, release, setara, app, old.tokens)
   } finally {
     await app.close()
   }
+}
+
+/** A stored register in a database and folder of this test, not yet migrated. */
+export async function restoreForTest(t: TestContext, kept: Kept) {
+  const place = mkdtempSync(join(tmpdir(), 'setara-rilis-'))
+  const server = await openServer()
+  const name = `rilis_${process.pid}_${kept.commit.slice(0, 8)}${kept.mode?.[0] ?? ''}`
+  const env = { ...QUIET, SETARA_DATA: join(place, name), DATABASE_URL: within(server.nodes[0], name) }
+  const count = () => withClient(env.DATABASE_URL, (admin) => countRows(admin, 'public'))
+  t.after(async () => {
+    await dropDatabase(server, name)
+    await server.close()
+    rmSync(place, { recursive: true })
+  })
+  const old = await restoreRegister(kept, env)
+  const before = await count()
+  async function assertNothingLost(): Promise<void> {
+    const now = await count()
+    const lost = Object.keys(before).filter((table) => (now[table] ?? 0) < (before[table] ?? 0))
+    assert.deepEqual(lost, [])
+    assert.equal(now['migrasi'], readdirSync(join(root, 'migrations')).length)
+  }
+  return { place, env, old, assertNothingLost }
 }
 
 /** Reads pages of a running release until `work` is done. */

@@ -56,3 +56,11 @@ export async function signIn(regency: Regency, app: FastifyInstance, nama: Offic
 export async function readPage({ browser }: Account, path: string): Promise<string> {
   return (await browser.get(path)).body.replace(/<[^>]*>/g, ' ').replace(/\s+/g, ' ')
 }
+
+/** The secret of an app for codes, as a page shows it. */
+export function readBase32(text: string): Buffer<ArrayBuffer> {
+  const bits = text
+    .replaceAll(' ', '')
+    .replaceAll(/./g, (one) => 'ABCDEFGHIJKLMNOPQRSTUVWXYZ234567'.indexOf(one).toString(2).padStart(5, '0'))
+  return Buffer.from((bits.match(/.{8}/g) ?? []).map((byte) => Number.parseInt(byte, 2)))
+}

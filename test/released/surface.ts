@@ -1,11 +1,13 @@
 import { createSecretKey } from 'node:crypto'
-import { subscribe, unsubscribe } from 'node:diagnostics_channel'
-import { existsSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { pathToFileURL } from 'node:url'
-import type { FastifyInstance, RouteOptions } from 'fastify'
 import { pino } from 'pino'
-import type { Command } from '../../src/main/commands/command.ts'
+import type { Setara } from '../../src/main/assembly/setara.ts'
+import { COMMANDS } from '../../src/main/commands/command-list.ts'
+import { createSetaraApp } from '../../src/main/server/public-app.ts'
+import { type Config, readConfig } from '../../src/main/settings/config.ts'
+
+const KEPT = join(import.meta.dirname, 'surface.tsv')
 
 /** As much of JSON Schema as tells the names of fields and their fixed values. */
 interface Schema {
@@ -24,46 +26,49 @@ interface Operation {
   requestBody?: { content: Content }
   responses?: Record<string, { content?: Content }>
 }
-interface Main {
-  COMMANDS: readonly Command[]
-  readConfig(env: object): object
-  createSetaraApp(setara: object): FastifyInstance
-}
 
 /**
- * What programs can rely on in the version that stands in `folder`, asked of its own code, one line each: `route`,
- * `takes` (a field of a request), `needs` (one that can't be left out), `gives` (a field of an answer), `command`,
- * `flag` and `setting`. A tab stands before the field or flag. No database is opened.
+ * The names that programs rely on, one line each: OpenAPI's `route`, `takes` (a field of a request), `needs` (one that
+ * can't be left out) and `gives` (a field of an answer), then `command`, `flag` and `setting`. A tab stands before the
+ * field or flag. No database is opened.
  */
-export async function readSurface(folder: string): Promise<string[]> {
-  const main = await loadMain(folder)
-  const lines = main.COMMANDS.flatMap(({ nama, opsi = {} }) => [
+export async function readSurface(): Promise<string[]> {
+  const lines = COMMANDS.flatMap(({ nama, opsi = {} }) => [
     `command ${nama}`,
     ...Object.keys(opsi).map((flag) => `flag ${nama}\t--${flag}`),
     ...Object.entries(opsi).flatMap(([flag, { wajib }]) => (wajib ? [`needs ${nama}\t--${flag}`] : [])),
   ])
   // every setting is looked up in the environment
   const ask = (_: object, name: string) => void lines.push(`setting ${name}`)
-  const config = main.readConfig(new Proxy({}, { get: ask }))
-  for (const purpose of ['nyata', 'contoh']) lines.push(...(await readRoutes(main, config, purpose)))
+  const paths = await readOpenApiPaths(readConfig(new Proxy({}, { get: ask })))
+  for (const [path, methods] of Object.entries(paths))
+    for (const [method, one] of Object.entries(methods)) {
+      const route = `${method.toUpperCase()} ${path.replaceAll(/\{\w+\}/g, ':')}`
+      lines.push(`route ${route}`, ...describeOperation(route, one))
+    }
   return [...new Set(lines)].toSorted()
 }
 
-/** The files have moved between versions. */
-async function loadMain(folder: string): Promise<Main> {
-  const files = ['commands/command-list.ts', 'settings/config.ts', 'server/public-app.ts'].map((path) => {
-    const today = join(folder, 'src/main', path)
-    return existsSync(today) ? today : join(folder, 'src/main', path.replace(/.*\//, ''))
-  })
-  return Object.assign({}, ...(await Promise.all(files.map((file) => import(pathToFileURL(file).href)))))
+/** The fields of one route share a line of the file. */
+export function writeKeptSurface(surface: readonly string[]): void {
+  const groups = Map.groupBy(surface, (line) => line.split('\t')[0])
+  const lines = [...groups].map(([head, own]) =>
+    [head, ...own.flatMap((line) => line.split('\t').slice(1))].join('\t'),
+  )
+  writeFileSync(KEPT, `${lines.join('\n')}\n`)
 }
 
-async function readRoutes(main: Main, config: object, purpose: string): Promise<string[]> {
-  const lines: string[] = []
-  const listen = (message: unknown) =>
-    (message as { fastify: FastifyInstance }).fastify.addHook('onRoute', (route: RouteOptions) => {
-      lines.push(...describeRoute(route))
+export function readKeptSurface(): string[] {
+  return readFileSync(KEPT, 'utf8')
+    .trim()
+    .split(/\r?\n/)
+    .flatMap((line) => {
+      const [head = '', ...fields] = line.split('\t')
+      return fields.length === 0 ? [head] : fields.map((field) => `${head}\t${field}`)
     })
+}
+
+async function readOpenApiPaths(config: Config): Promise<Record<string, Record<string, Operation>>> {
   const pool = { query: async () => ({ rows: [] }), connect: () => Promise.reject(new Error('no database')) }
   const db = new Proxy({}, { get: () => pool })
   const bytes = Buffer.alloc(32)
@@ -71,33 +76,11 @@ async function readRoutes(main: Main, config: object, purpose: string): Promise<
     {},
     { get: (_, name) => () => (name === 'sharedKey' ? createSecretKey(bytes) : bytes) },
   )
-  const log = pino({ level: 'silent' })
-  subscribe('fastify.initialization', listen)
-  const app = main.createSetaraApp({ config, db, keystore, kunci: keystore, log, purpose, urls: {} })
-  unsubscribe('fastify.initialization', listen)
+  const setara: unknown = { config, db, keystore, log: pino({ level: 'silent' }), purpose: 'nyata', urls: {} }
+  const app = createSetaraApp(setara as Setara)
   const described = await app.inject('/api/openapi.json')
   await app.close()
-  const paths: Record<string, Record<string, Operation>> = described.statusCode === 200
-    ? described.json().paths
-    : {}
-  for (const [path, methods] of Object.entries(paths))
-    for (const [method, one] of Object.entries(methods))
-      lines.push(...describeOperation(nameOf(method, path), one))
-  return lines
-}
-
-function describeRoute({ method, url, schema = {} }: RouteOptions): string[] {
-  const methods = [method].flat().filter((one) => one !== 'HEAD')
-  const {
-    body,
-    querystring,
-    response = {},
-  } = schema as { body?: Schema; querystring?: Schema; response?: object }
-  return methods.flatMap((one) => {
-    const route = nameOf(one, url)
-    const requests = [body, querystring].filter((part) => part !== undefined)
-    return [`route ${route}`, ...describeFields(route, requests, Object.values(response))]
-  })
+  return described.json().paths
 }
 
 function describeOperation(
@@ -114,12 +97,6 @@ function describeOperation(
       answers.flatMap(([, { content }]) => schemasOf(content)),
     ),
   ]
-}
-
-/** The names of parameters and the hashes in the names of scripts are no part of an address. */
-export function nameOf(method: string, path: string): string {
-  const plain = path.replaceAll(/:\w+|\{\w+\}/g, ':').replace(/-[\w-]{8,}(\.(?:css|js))$/, '-#$1')
-  return `${method.toUpperCase()} ${plain}`
 }
 
 function describeFields(route: string, requests: readonly Schema[], answers: readonly Schema[]): string[] {
