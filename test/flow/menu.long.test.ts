@@ -219,18 +219,6 @@ test('the inbox counts what waits, and a role that searches for nobody finds nob
   assert.doesNotMatch((await ask('camat', '/petugas/cari', { nama: 'Sariyem' })).body, /Bu Sariyem/)
 })
 
-test('a bookmark of a part of a page leads to its own page, for the roles that had it', async () => {
-  for (const [from, to] of [
-    ['bulan?bagian=pengesahan', 'pengesahan'],
-    ['telaah?halaman=2&bagian=lintas', 'lintas?halaman=2'],
-    ['individu?bagian=kematian', 'kematian'],
-  ]) {
-    assert.equal((await ask('verifikator', `/petugas/${from}`)).headers.location, `/petugas/${to}`)
-    assert.equal((await ask('dpo', `/petugas/${to}`)).statusCode, 403)
-  }
-  assert.equal((await ask('verifikator', '/petugas/individu?bagian=/example.org')).statusCode, 200)
-})
-
 test('the acts on an officer or a holiday start from their row, and no button asks whom they are about', async () => {
   const links = linksOf(mainOf(await read('admin_kabkota', '/petugas/petugas')))
   const acts = ['createToken', 'revokeToken', 'handOverWork']
@@ -314,7 +302,7 @@ test('somebody who is called like a task is listed when asked for, and nonsense 
   for (const nama of ['gis xyz', 'ks qwerty']) assert.doesNotMatch(await find({ nama }), /Agus Sari/, nama)
 })
 
-test('the API page lists twenty operations that exist, in two languages, and its first call works', async () => {
+test('the API page lists twenty operations that exist, in two languages', async () => {
   const { paths } = (await app.inject('/api/openapi.json')).json()
   const operations = Object.values(USUAL_OPERATIONS).flatMap((own) => Object.values<string>(own))
   assert.equal(operations.length, 20)
@@ -326,8 +314,6 @@ test('the API page lists twenty operations that exist, in two languages, and its
   ] as const) {
     const { body } = await app.inject(url)
     assert.match(body, words)
-    const first = /curl http:\/\/localhost[:\d]*(\S+?)</.exec(body)?.[1] ?? assert.fail(url)
-    assert.equal((await app.inject(first)).statusCode, 200)
   }
   assert.equal((await app.inject('/jv/api')).headers.location, '/api')
   assert.equal((await app.inject('/en/api/openapi.json')).headers.location, '/api/openapi.json')

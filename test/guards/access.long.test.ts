@@ -45,8 +45,6 @@ const ALL: readonly Role[] = PERAN_PETUGAS
 const ANYBODY: readonly Role[] = [...ALL, PUBLIC]
 const WORKERS: readonly Role[] = ['petugas_lapangan', 'verifikator', 'kepala_opd', 'pusdatin']
 const SEARCHERS: readonly Role[] = ['operator_desa', ...WORKERS]
-const EXAMINERS: readonly Role[] = ['petugas_lapangan', 'verifikator']
-const REVIEWERS: readonly Role[] = ['verifikator', 'kepala_opd', 'pusdatin']
 const PAIRS: readonly Role[] = ['verifikator', 'pusdatin']
 const MENDERS: readonly Role[] = ['operator_desa', 'verifikator', 'dukcapil']
 /** Who answers for a place. */
@@ -293,7 +291,7 @@ const ROUTES: Readonly<Record<string, Partial<Entry>>> = {
   'GET /petugas/telaah/ukuran': { open: PAIRS },
   'GET /petugas/telaah/:pasangan_id': { open: PAIRS, plain: PAIRS, sealed: PAIRS },
   'POST /petugas/telaah/:pasangan_id': { open: ALL },
-  'POST /petugas/telaah/:pasangan_id/lepas': { open: PAIRS },
+  'POST /petugas/telaah/:pasangan_id/lepas': { open: ALL },
   'GET /petugas/lintas': { open: ['operator_desa', 'verifikator'] },
   'GET /petugas/lintas/:pasangan_id': { open: [] },
   'POST /petugas/lintas/:pasangan_id': { open: ALL },
@@ -315,34 +313,6 @@ const ROUTES: Readonly<Record<string, Partial<Entry>>> = {
   'POST /petugas/penyerahan/:penyerahan_id/berkas/:nama': { open: ALL },
   'GET /petugas/penyerahan/:penyerahan_id/keluarga/:nomor': { open: [] },
   'POST /petugas/penyerahan/:penyerahan_id/keluarga/:nomor': { open: ALL },
-  // the addresses of version 0.1.0; released.test.ts opens an objection, an appeal and a batch there
-  'GET /sanggahan': { open: EXAMINERS },
-  'GET /sanggahan/:nomor': { open: [] },
-  'POST /sanggahan/:nomor/langkah': { open: EXAMINERS },
-  'GET /keberatan': { open: REVIEWERS },
-  'POST /keberatan': { open: ['operator_desa'] },
-  'GET /keberatan/:nomor': { open: [] },
-  'POST /keberatan/:nomor/langkah': { open: REVIEWERS },
-  'GET /panggilan': { open: ['verifikator'] },
-  'POST /panggilan/:usulan_id': { open: ['verifikator'] },
-  'POST /persetujuan/:usulan_id/cabut': { open: ['operator_desa', 'verifikator'] },
-  'POST /pengesahan/:kode_kabkota/bekukan': { open: ['kepala_opd'] },
-  'POST /pengesahan/:pengesahan_id/bubarkan': { open: ['kepala_opd'] },
-  'POST /pengesahan/:pengesahan_id/surat': { open: ['kepala_opd'] },
-  // the head is told that a verifikator compares
-  'POST /pengesahan/:pengesahan_id/bandingkan': { open: ['verifikator', 'kepala_opd'] },
-  'POST /pengesahan/:pengesahan_id/unggah': { open: ['kepala_opd'] },
-  'GET /pengesahan/:pengesahan_id': { open: [] },
-  'GET /pengesahan/:pengesahan_id/surat.pdf': { open: [] },
-  'POST /petugas/masuk': { open: [] },
-  'GET /petugas/usulan/:perkara_id/foto': { open: WORKERS },
-  'POST /petugas/sanggahan/:perkara_id': { open: EXAMINERS },
-  'POST /petugas/sanggahan/keberatan/:perkara_id': { open: REVIEWERS },
-  // these only redirect
-  'GET /petugas/usulan/:perkara_id': { open: [] },
-  'GET /petugas/sanggahan/:perkara_id': { open: [] },
-  'GET /petugas/sanggahan/keberatan': { open: [] },
-  'GET /petugas/sanggahan/keberatan/:perkara_id': { open: [] },
   'POST /dukcapil/perubahan': { open: ['dukcapil'] },
   'POST /impor/usulan': { open: ALL },
   'POST /petugas/impor': { open: ALL },

@@ -32,7 +32,7 @@ twins.excepted = [
   { label: /^publik GET \/metrics/, text: /^setara_.*\n?/gm },
   // The regent's letter endorses her too, so its hash and check code cover her. They tell neither who nor how many.
   {
-    label: /^penandatangan GET (\/petugas)?\/pengesahan\b/,
+    label: /^penandatangan GET \/petugas\/pengesahan\b/,
     text: /\b[0-9A-Z]{4}-?[0-9A-Z]{4}-?[0-9A-Z]\b|\b[0-9a-f]{64}\b|(\b[0-9a-f]{4,16}\s+){3,}/g,
   },
 ]
@@ -45,7 +45,6 @@ const UNFILLED: Readonly<Record<string, readonly string[]>> = {
     'lihat_id',
     'pencatatan_id',
     'penyerahan_id',
-    'usulan_id',
   ],
   'a phone chooses it for what it sends: see the test of the field app': ['sidik'],
   'a companion opens only her own clients (row-06-false-companion.long.test.ts)': ['tiket'],

@@ -33,7 +33,7 @@ export function pengesahanRoutes(deps: ActDeps): (app: FastifyInstance) => void 
 }
 
 /** Reads a letter and writes down who took it. */
-export async function download(
+async function download(
   act: Act,
   pengesahan_id: string,
   read: (act: Act, pengesahan_id: string) => Promise<Buffer>,

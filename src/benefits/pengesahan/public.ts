@@ -3,8 +3,6 @@
 // Batches
 export { BATCH_KINDS } from './batch/batch-kinds.ts'
 export { KELAYAKAN_BATCH, USULAN_BATCH } from './batch/batch-steps.ts'
-export { dissolveBatch } from './batch/dissolve-batch.ts'
-export { freezeBatch } from './batch/freeze-batch.ts'
 export { warnUnasked } from './batch/look-ready.ts'
 export { isReadySql } from './batch/read-batch.ts'
 export { isUnaskedSql, UNFINISHED } from './batch/unfinished.ts'
@@ -13,7 +11,6 @@ export {
   findEndorsedBatch,
   findLastEndorsedMonth,
   findOfMonth,
-  getPengesahan,
   hasPenandatanganSql,
   type PengesahanRow,
 } from './pengesahan-store.ts'
@@ -25,15 +22,12 @@ export {
   LETTER_READERS,
   nameOfKegiatan,
 } from './pengesahan.ts'
-export { countNamed, isSignatory, peopleOfListSql, readListed } from './read-listed.ts'
+export { countNamed, isSignatory, peopleOfListSql } from './read-listed.ts'
 export { findShown } from './shown-status.ts'
 
 // The letter and its annex
-export { recordPengesahan } from './record-pengesahan.ts'
-export { requireSigned, type Signed } from './require-signed.ts'
 export { defineLampiran } from './surat/export-lampiran.ts'
 export { findAnnexParts, type Lampiran } from './surat/print-lampiran.ts'
-export { getSurat, printSurat } from './surat/print-surat.ts'
 
 // Whose turn it is in the month
 export {

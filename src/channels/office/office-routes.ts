@@ -19,7 +19,7 @@ import { addDokumenRoutes } from './case/dokumen-routes.ts'
 import { addFotoRoutes } from './case/foto-routes.ts'
 import { addHomePage } from './home/home-routes.tsx'
 import { addPartPages } from './parts/part-routes.tsx'
-import { addJoinedRedirect, addMovedPages } from './moved-routes.ts'
+import { addMovedPages } from './moved-routes.ts'
 import { addProgramPages } from './program/program-routes.tsx'
 import { addQueuePages } from './queue/queue-routes.tsx'
 import { addTeamPage } from './kantor/team-routes.ts'
@@ -43,7 +43,6 @@ export function officeRoutes(deps: OfficeDeps): (app: FastifyInstance) => void {
     app.register(async (scope) => {
       acceptForms(scope)
       addGate(scope)
-      addJoinedRedirect(scope)
       addAccountPage(scope, deps)
       addHomePage(scope, deps)
       addQueuePages(scope, deps)

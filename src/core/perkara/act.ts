@@ -17,7 +17,7 @@ import { Bacaan } from './fields.ts'
 import type { LookAbout, Section } from './look.ts'
 import { type ActTable, keepReading, pinReading, withoutPinned } from '../table/table-act.ts'
 import { endUsul, findUsul, ownKabkota, proposeAct, type Usul, lockUsul } from './approval/usul-store.ts'
-import { readOffice, renameFields } from './read-input.ts'
+import { readOffice } from './read-input.ts'
 import type { Begun, Perkara } from './perkara-store.ts'
 import type { Roots } from './roots.ts'
 import type { ActName, Kind, Outcome, OutcomeFields, Peran, Step, StepTable } from './steps.ts'
@@ -210,8 +210,6 @@ export interface OfficeAct extends AnyAct, Takers, Parties {
   /** It decides many rows, which this field counts. The second officer reads the drawn ones, as a batch. */
   readonly countedBy?: string
   readonly approval?: Before
-  /** Today's name of each field that had another one in a released version. Both are taken, also in a waiting proposal. */
-  readonly formerly?: Readonly<Record<string, string>>
 }
 
 interface Takers {
@@ -273,7 +271,6 @@ interface OfficeSpec<F extends TProperties, R extends TSchema> extends Parties {
   askedOnForm?: readonly string[]
   countedBy?: string
   fields: F
-  formerly?: Readonly<Record<string, string>>
   hands?: R
   /** The table that it takes. The act then has the field `bacaan`, and its page shows the sheet. */
   table?: ActTable<NoInfer<OfficeInput<F>>>
@@ -392,12 +389,11 @@ async function lockProposed(
 /** What was proposed, or else what is sent now. A proposal's files were taken when it was made. */
 async function readSent<F extends TProperties>(
   act: Act,
-  { fields, formerly }: { fields: F } & Pick<OfficeAct, 'formerly'>,
+  { fields }: { fields: F },
   sent: Sent,
   proposed: Pick<Usul, 'isi'> | null,
 ): Promise<OfficeInput<F>> {
-  const said: Sent = proposed?.isi ?? sent
-  const input: OfficeInput<F> = readOffice(fields, formerly ? renameFields(said, formerly) : said)
+  const input: OfficeInput<F> = readOffice(fields, proposed?.isi ?? sent)
   if (!proposed) await checkFileSizes(act, fields, input)
   return input
 }

@@ -38,15 +38,6 @@ export function readOffice<F extends TProperties>(fields: F, sent: Sent): Office
   return sent as OfficeInput<F>
 }
 
-/** The same fields under other names. One whose new name is taken keeps its own, so that neither is lost unseen. */
-export function renameFields<T extends object>(fields: T, names: Readonly<Record<string, string>>): T {
-  const renamed = Object.entries(fields).map(([name, value]: [string, unknown]) => {
-    const other = Object.hasOwn(names, name) ? names[name] : undefined
-    return [other === undefined || other in fields ? name : other, value]
-  })
-  return Object.fromEntries(renamed) as T
-}
-
 /** `galat.<keyword>` is the key of the message beside each invalid field. */
 function findFaults(schema: TObject, sent: object): Problem | null {
   if (Value.Check(schema, sent)) return null

@@ -44,10 +44,6 @@ export function latihanRoutes(practice: Practice, deps: OfficeDeps): (app: Fasti
       },
       show: (_, { frame, prepared }) => showLatihan({ frame, luar: practice.luar, ...prepared }),
     })
-    // a page of an earlier version may still have this button; it ticks nothing
-    routes.post(`${LATIHAN}/:kode/baca`, { schema: { params: Kode } }, async (_, reply) => {
-      return sendAnswer(reply, redirectAnswer(LATIHAN))
-    })
     routes.post(`${LATIHAN}/:kode`, { schema: { params: Kode } }, async (request, reply) => {
       const actor = requireActor(request)
       const exercise = exercisesOf(actor.peran, practice.luar).find(

@@ -173,7 +173,6 @@ test('a reading exercise that an earlier version has stored is no longer shown o
   const cookie = await enter('Pak Audit', 'auditor')
   await testDb.owner.query(`insert into latihan (latihan_id, petugas_id, peran, kode, apa, kode_kabkota)
     select petugas_id, petugas_id, 'auditor', 'auditor.mutu', 'latihan.baca', '3201' from petugas where nama = 'Pak Audit'`)
-  assert.equal((await ask(cookie, '/petugas/latihan/auditor.mutu/baca', {})).statusCode, 303)
   const { body } = await ask(cookie, '/petugas/latihan')
   assert.match(body, /Belum ada latihan terbimbing/)
   assert.doesNotMatch(body, /Sudah saya baca|Latihan berikutnya|dari \d selesai/)

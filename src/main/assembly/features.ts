@@ -48,7 +48,6 @@ import { feature as lapangan } from '../../channels/lapangan/feature.ts'
 import { feature as citizen } from '../../channels/citizen/feature.ts'
 import { feature as published } from '../../measures/published/feature.ts'
 import { feature as open } from '../../channels/open/feature.ts'
-import { feature as released } from '../../channels/released/feature.ts'
 import { joinFeatures } from './join-features.ts'
 import { feature as sharedKinds } from './kinds.ts'
 import type { Work } from '../../core/work/work.ts'
@@ -105,7 +104,6 @@ export const FEATURES = [
   citizen,
   published,
   open,
-  released,
   sharedKinds,
 ] as const
 

@@ -40,7 +40,7 @@ test('what somebody typed is never taken for the name of a text', () => {
 
 test('a problem, a reason and a code are English on an English page; what a Problem carries stays Indonesian', () => {
   showIn('en', () => {
-    const problem = new Problem('usulan.tidak_ada')
+    const problem = new Problem('perkara.tidak_ada')
     assert.equal(problem.pesan, textOf('id', 'masalah.perkara.tidak_ada.pesan'))
     assert.equal(describeProblem(problem).pesan, textOf('en', 'masalah.perkara.tidak_ada.pesan'))
     assert.equal(sayReason(getAlasan('mampu')), textOf('en', 'alasan.mampu.kata'))

@@ -3,7 +3,6 @@ import type { Practice } from '../../demo/latihan/practice.ts'
 import { describeDci } from '../../benefits/mitra/dci/describe-dci.ts'
 import { describeIzin } from '../../benefits/mitra/describe-izin.ts'
 import { describeImpor } from '../../intake/impor/public.ts'
-import { withFormerAnswer } from '../../channels/released/former-answers.ts'
 import type { RegistryDoor } from '../../records/padan/public.ts'
 import type { OfficeDeps } from '../../channels/office/frame/office.ts'
 import { describeMitraLists } from '../../benefits/pembayaran/public.ts'
@@ -45,7 +44,6 @@ export function createOfficeDeps(
       ...LINES,
     },
     others: { ...describeImpor(), ...describeIzin(), ...describeDci(), ...describeMitraLists() },
-    adapt: withFormerAnswer,
     sections: latihan === '' ? OFFICE_SECTIONS : [...OFFICE_SECTIONS, { ...PRACTICE_LINK, path: latihan }],
     wilayah,
     padan: openModelIndividu,

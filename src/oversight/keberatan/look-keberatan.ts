@@ -31,7 +31,7 @@ const PURPOSE: Keperluan = 'keberatan'
  * Roles that review and decide. The village office types in appeals that come on paper, but can't read them
  * afterwards.
  */
-export const READERS: readonly string[] = ['verifikator', 'kepala_opd', 'pusdatin']
+const READERS: readonly string[] = ['verifikator', 'kepala_opd', 'pusdatin']
 
 /**
  * What a reviewer sees: the person's own words, the decision with the reason and the text that the person got, and the

@@ -16,7 +16,7 @@ import { SERIES_DAYS, SERIES_COUNT } from './limits.ts'
  * Roles that examine an objection. The village office types in objections that come on paper, but can't read them
  * afterwards, because they are neighbours of both people.
  */
-export const READERS: readonly string[] = ['verifikator', 'petugas_lapangan']
+const READERS: readonly string[] = ['verifikator', 'petugas_lapangan']
 /** What the person whose data it is about reads. */
 const PURPOSE: Keperluan = 'diperiksa'
 

@@ -279,18 +279,6 @@ export const STATUS = {
   'pengaduan.kantor_sendiri': 403,
   'pengaduan.tanpa_pengawas': 409,
   'pengaduan.sudah_dibuka_lagi': 409,
-  'sanggahan.tidak_ada': 404,
-  'sanggahan.langkah_salah': 409,
-  'sanggahan.orang_sama': 409,
-  'usulan.tidak_ada': 404,
-  'usulan.langkah_salah': 409,
-  'usulan.orang_sama': 409,
-  'usulan.tanpa_paraf': 409,
-  'jendela.tutup': 409,
-  'sanggahan.belum_dijawab': 409,
-  'sanggahan.bukan_pemeriksa': 403,
-  'sanggahan.bukan_lewat_desa': 403,
-  'petugas.token_bukan_untuk_masuk': 403,
   'rencana.tanpa_keluarga': 409,
   'papan.ada_nik': 422,
   'papan.tanpa_sebab': 422,
@@ -364,15 +352,3 @@ export const STATUS = {
   'penggabungan.lintas': 409,
   'lintas.tidak_ada': 404,
 } as const
-
-/** Codes that only the addresses of version 0.1.0 give, each with the code whose texts it has. */
-export const RENAMED: Readonly<Record<string, keyof typeof STATUS>> = {
-  'sanggahan.tidak_ada': 'perkara.tidak_ada',
-  'sanggahan.langkah_salah': 'perkara.langkah_salah',
-  'sanggahan.orang_sama': 'perkara.orang_sama',
-  'usulan.tidak_ada': 'perkara.tidak_ada',
-  'usulan.langkah_salah': 'perkara.langkah_salah',
-  'usulan.orang_sama': 'perkara.orang_sama',
-  'usulan.tanpa_paraf': 'perkara.tanpa_paraf',
-  'jendela.tutup': 'perkara.jendela_tutup',
-}

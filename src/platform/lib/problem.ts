@@ -1,6 +1,6 @@
 import type { FieldFaults } from './fields/field-fault.ts'
 import { sayText } from './language.ts'
-import { RENAMED, STATUS } from './problem-status.ts'
+import { STATUS } from './problem-status.ts'
 import { fill, listTextKeys, textOf, type TextKey } from './words/words.ts'
 
 type CodeOf<Key> = Key extends `masalah.${infer Code}.pesan` ? Code : never
@@ -65,7 +65,7 @@ function readIndonesian(code: ProblemCode, data: Problem['data']): ProblemTexts 
 /** With `data.habis_sejak` a credential has expired. That has texts of its own, under the code that programs know. */
 function readTexts(code: string, read: (key: TextKey) => string, data: Problem['data'] = {}): ProblemTexts {
   const [pesan, langkah] = 'habis_sejak' in data ? ['pesan_habis', 'langkah_habis'] : ['pesan', 'langkah']
-  const keyOf = (part: string) => `masalah.${RENAMED[code] ?? code}.${part}` as TextKey
+  const keyOf = (part: string) => `masalah.${code}.${part}` as TextKey
   return { pesan: read(keyOf(pesan)), langkah: read(keyOf(langkah)) }
 }
 

@@ -51,7 +51,7 @@ export function readIssued(
   })
 }
 
-/** Earlier versions store no route, also after a rollback, so the log is read too. Doubt counts as the village. */
+/** Earlier versions store no route, also after a failed upgrade, so the log is read too. Doubt counts as the village. */
 async function findRoute(act: Act, row: Row): Promise<Route> {
   if (row.jalur === 'kartu' || row.lewat === 'desa') return 'desa'
   if (row.jalur === 'telepon') return row.lewat ?? 'desa'

@@ -5,7 +5,6 @@ import { DECIDERS } from '../../../intake/usulan/public.ts'
 import { MARKS } from '../../../benefits/verifikasi/public.ts'
 import { isOffered } from '../../../core/perkara/act-roles.ts'
 import type { KindOfCase } from '../../../core/perkara/office/declared.ts'
-import { keyOf } from '../../../core/perkara/queue/queue-address.ts'
 import { AT_MOST_URGENT, type BundlePage, pickBundles, readBundles } from './queue-bundles.ts'
 import { ORDER_NAMES, readSorted, readSortedBundles } from './queue-order.ts'
 import { countMarks, type MarkCounts, pickMarked, type QueuePart, READ, readMarked } from './queue-marks.ts'
@@ -74,28 +73,6 @@ export async function findPage(
     siapa ? () => true : AT_MOST_URGENT,
   )
   return { bundles: page.bundles, last: page.last ?? last, marks }
-}
-
-const PAST_THE_END = '9999-01-01T00:00:00.000Z_00000000-0000-0000-0000-000000000000'
-/** Each page before the wanted one is read. */
-const MOST_PAGES = 200
-
-/** The query for a page by its number, as version 0.1.0 addressed it. Problem masukan.tidak_sah. */
-export async function skipToPage(
-  act: Act,
-  of: KindOfCase,
-  query: QueueQuery,
-  halaman: number,
-): Promise<QueueQuery> {
-  if (query.sesudah || query.urut) return query
-  let reached = query
-  for (let page = 1; page < halaman; page++) {
-    if (page === MOST_PAGES) throw new Problem('masukan.tidak_sah', { isian: 'halaman' })
-    const { last } = await findPage(act, [of], reached)
-    if (!last) return { ...query, sesudah: PAST_THE_END }
-    reached = { ...query, sesudah: keyOf(last) }
-  }
-  return reached
 }
 
 function placeOf({ wilayah = '', sesudah }: QueueQuery): QueuePlace {

@@ -40,7 +40,6 @@ export const correctMonth = defineOfficeAct('penetapan', 'correctMonth', {
     sebab_perbaikan: Type.String({ minLength: 10, maxLength: 500 }),
     dasar: Dasar,
   },
-  formerly: { kode_kabkota: 'kabkota_daftar' },
   /** Both sign which lists they replace, also when the minister sends it again. */
   async tanda(act, input) {
     const hash = createHash('sha256')

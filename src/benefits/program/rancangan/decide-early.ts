@@ -11,7 +11,7 @@ import { readConsultations } from './outcome.ts'
 import { readDrafts, sourceOf } from './rancangan-store.ts'
 import { recordReason, SebabDini } from './answer-rancangan.ts'
 
-/** Optional, because released clients don't know it. Without it an early decree is accepted and held. */
+/** Without it an early decree is accepted and held. */
 export const EARLY_FIELDS = { sebab_dini: Type.Optional(SebabDini) }
 
 /** The result of a decree that is held; any other has none. */

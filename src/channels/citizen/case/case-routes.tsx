@@ -148,17 +148,14 @@ export class CasePages {
     return this.#send(request, reply, ticket, await this.#deps.desk.read(holder, true))
   }
 
-  /** `findCase`: for a form that names neither its case nor its result. */
   async act(
     request: FastifyRequest,
     reply: FastifyReply,
     body: { sesi: string; id: string; tindakan: string; perkara_id: string; ke: string },
-    findCase?: (holder: Holder) => Promise<{ perkara_id: string; ke: string }>,
   ) {
     const opened = await this.#open(request, reply, body.sesi)
     if (opened === null) return reply
-    const sent = { ...body, ...(await findCase?.(opened.holder)) }
-    const done = await this.#perform(opened.holder, sent, pageContext(request).bahasa)
+    const done = await this.#perform(opened.holder, body, pageContext(request).bahasa)
     if (done === 'shown') return this.#show(request, reply, opened)
     const ticket = { ...opened.ticket, ...(done?.pin !== undefined && { pin: done.pin }) }
     const form = { tindakan: body.tindakan, isDone: done !== null, typed: body }

@@ -29,8 +29,7 @@ export function addFotoRoute(
 async function readFotoForm(request: FastifyRequest): Promise<FotoForm | null> {
   try {
     const { form, isTooLarge } = await readFormAround(request, FOTO_MASUK_BYTES)
-    // `kunci` was its name in version 0.1.0
-    const { kunci, sesi = kunci, foto } = form
+    const { sesi, foto } = form
     if (typeof sesi !== 'string') return null
     return { sesi, foto: Buffer.isBuffer(foto) ? foto : new Uint8Array(), isTooLarge }
   } catch (error) {

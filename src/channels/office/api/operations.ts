@@ -9,7 +9,7 @@ import { Uuid } from '../../../core/perkara/fields.ts'
 import type { Look } from '../../../core/perkara/look.ts'
 import { DOKUMEN } from '../../../core/perkara/recorded/pencatatan.ts'
 import { getRow } from '../../../core/perkara/perkara-store.ts'
-import { isUuidText, outcomeFields, renameFields, strict } from '../../../core/perkara/read-input.ts'
+import { isUuidText, outcomeFields, strict } from '../../../core/perkara/read-input.ts'
 import { takeOne } from '../../../core/perkara/recorded/record-step.ts'
 import { recordedSteps, stepsOfAct } from '../../../core/perkara/steps.ts'
 import { AWAITED_ANSWERS, type Verdict } from '../../../core/perkara/take.ts'
@@ -66,7 +66,7 @@ export function operationsOf(deps: OfficeDeps): Operation[] {
     fileOperation(deps),
     indikatorOperation(deps),
     ...bnbaOperations(),
-  ].map(deps.adapt)
+  ]
 }
 
 const CASE = '/api/v1/perkara/{perkara_id}'
@@ -234,17 +234,12 @@ function manyOperation(declared: CaseAct): Operation {
 const MOST_CASES = 1000
 
 function officeOperation(declared: ReturnType<typeof officeActsOf>[number]): Operation {
-  const { noun, tindakan, fields, formerly } = declared
-  const today = { peristiwa_id: Uuid, ...fields }
-  const former = Object.entries(formerly ?? {}).map(([was, is]) => [is, was])
+  const { noun, tindakan, fields } = declared
   return {
     ...{ method: 'POST', path: `/api/v1/${noun}/${tindakan}`, tag: noun, summary: say(tindakan) },
     corrections: formatActCorrections(declared, undefined, describeCorrection),
     roles: [...new Set(rolesOf(declared))],
-    body: anyOf([
-      strict(today),
-      ...(formerly ? [strict(renameFields(today, Object.fromEntries(former)))] : []),
-    ]),
+    body: strict({ peristiwa_id: Uuid, ...fields }),
     hasFile: carriesFile(declared),
     answer: verdictOf(declared),
     async run(act, { body }) {

@@ -7,7 +7,6 @@ import { addGate } from './expired.tsx'
 import { OfficePage } from '../frame/frame.tsx'
 import { readFrame, type OfficeFrame } from '../frame/frame-store.ts'
 import type { OfficeDeps } from '../frame/office.ts'
-import { addJoinedRedirect } from '../moved-routes.ts'
 import { forgetWorkOnForms } from '../frame/recall-work.ts'
 import type { PageDeps } from '../../../core/perkara/office/page-deps.ts'
 import type { Declared } from '../../../core/perkara/office/declared.ts'
@@ -28,7 +27,6 @@ export function inBench(deps: OfficeDeps, routes: readonly Routes[]): Routes {
   return (app) => {
     app.register(async (scope) => {
       addGate(scope)
-      addJoinedRedirect(scope)
       forgetWorkOnForms(scope, deps)
       forgetCasesOnForms(scope, deps)
       scope.addHook('preHandler', (request) => prepareBench(request, deps))

@@ -129,7 +129,7 @@ async function tellRequest(
   isNamed: boolean,
 ): Promise<Card['rows']> {
   const about = isNamed ? await declared.about?.(act, { ...isi }, declared.tindakan) : null
-  const all = Object.entries({ ...declared.fields, ...declared.formerly })
+  const all = Object.entries(declared.fields)
   const fields = Object.fromEntries(all.filter(([name]) => !(name in (about?.chosen ?? {}))))
   const choices = { ...(await readSentChoices(act, deps, [declared.fields], { ...isi })) }
   // the second officer reads an answer in the words in which the first chose it

@@ -13,33 +13,27 @@ export const GUIDES: readonly string[] = readdirSync(ALUR)
 /** The only procedure of a village's own register. The others speak of a social office. */
 export const VILLAGE_GUIDE = 'register-desa'
 
-/** Procedures that are now part of another. Their addresses still open it. */
-const MERGED: Readonly<Record<string, string>> = {
-  'aturan-program': 'daerah',
-  cari: 'orang',
-  foto: 'kunjungan',
-  kartu: 'bantuan-saya',
-  kunci: 'bukaan',
-  lintas: 'telaah',
-  rujukan: 'perbaiki',
-}
-
 /** Pages whose procedure has another name than the page. */
 const OF_PAGE: Readonly<Record<string, string>> = {
-  ...MERGED,
   admin: 'kantor',
   anggaran: 'program-sendiri',
   anomali: 'perbaiki',
+  'aturan-program': 'daerah',
   batas_wilayah: 'peta',
   benih: 'penetapan',
+  cari: 'orang',
   desil: 'penetapan',
   formulir: 'sms-dan-kertas',
+  foto: 'kunjungan',
   individu: 'orang',
   kabar: 'desa',
+  kartu: 'bantuan-saya',
   keluarga: 'orang',
   izin: 'penyerahan',
+  kunci: 'bukaan',
   kuota: 'penetapan',
   lembaga: 'pendamping',
+  lintas: 'telaah',
   mutu: 'wawancara-ulang',
   panggilan: 'pendamping',
   papan: 'rencana',
@@ -57,6 +51,7 @@ const OF_PAGE: Readonly<Record<string, string>> = {
   perpanjangan: 'pengesahan',
   peserta: 'pbi',
   persetujuan: 'pendamping',
+  rujukan: 'perbaiki',
   salinan: 'bukaan',
   selisih: 'bukaan',
   rute: 'kunjungan',
@@ -105,9 +100,8 @@ export const INDEX: readonly Block[] = readMarkdown(readFileSync(new URL('README
 
 /** A procedure; null when there is none with this name. */
 export function readGuide(name: string): Block[] | null {
-  const current = MERGED[name] ?? name
-  if (!GUIDES.includes(current)) return null
-  return readMarkdown(readFileSync(new URL(`${current}.md`, ALUR), 'utf8'))
+  if (!GUIDES.includes(name)) return null
+  return readMarkdown(readFileSync(new URL(`${name}.md`, ALUR), 'utf8'))
 }
 
 /** The procedure that a link names, with or without a heading; null for a file outside the handbook. */

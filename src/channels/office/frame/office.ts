@@ -3,7 +3,6 @@ import type { LookCase, LookLines, Tone } from '../../../core/perkara/look.ts'
 import type { OpenModel } from '../../../records/linkage/score-online.ts'
 import type { RegistryDoor } from '../../../records/padan/public.ts'
 import type { Coach } from './frame.tsx'
-import type { Operation } from '../api/operations.ts'
 import type { Export } from '../../../core/export/define-export.ts'
 import type { PageDeps } from '../../../core/perkara/office/page-deps.ts'
 import type { OfficeFrame } from './frame-store.ts'
@@ -20,8 +19,6 @@ export interface OfficeDeps extends PageDeps<OfficeFrame> {
   registry?: RegistryDoor
   /** Routes for other systems, as paths of the OpenAPI document. */
   others?: Readonly<Record<string, object>>
-  /** Keeps an operation of the API as released versions had it. */
-  adapt: (operation: Operation) => Operation
   /** Only in a practice register: the exercise that this officer is doing. */
   findCoach?: (actor: Actor) => Promise<Coach | null>
   lookMachine?: () => Promise<MachineLine[]>

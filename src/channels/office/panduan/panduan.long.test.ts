@@ -106,10 +106,7 @@ test('a link to a section arrives at its heading', () => {
       assert.equal(pages.get(target)?.split(` id="${id}"`).length, 2, `${name}: ${link}`)
 })
 
-test('the address of a merged procedure opens the one that has its text', () => {
-  for (const name of ['aturan-program', 'cari', 'foto', 'kartu', 'kunci', 'lintas', 'rujukan'])
-    assert.ok(readGuide(name), name)
-  assert.deepEqual(readGuide('kartu'), readGuide('bantuan-saya'))
+test('a page may have another’s procedure, and only a procedure’s name opens one', () => {
   assert.equal(findGuide('/petugas/lintas', 'verifikator'), 'telaah')
   assert.equal(readGuide('constructor'), null)
 })

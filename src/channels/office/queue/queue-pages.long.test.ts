@@ -182,10 +182,6 @@ test('pages of twenty-five cases, earliest due date first, and each case on exac
   assert.equal(idsOn(second).at(-1), perkara_id)
   assert.equal(new Set([...idsOn(first), ...idsOn(second)]).size, 28)
   assert.doesNotMatch(second, /Halaman berikutnya/)
-  for (const [at, ids] of [idsOn(first), idsOn(second), []].entries()) {
-    const { location = '' } = (await ask('asep', 'GET', `/petugas/usulan?halaman=${at + 1}`)).headers
-    assert.deepEqual(idsOn(await read('asep', location)), ids, 'by its number, as in version 0.1.0')
-  }
   const broken = `/petugas/tugas?jenis=usulan&sesudah=${'9'.repeat(24)}_${perkara_id}`
   assert.equal((await ask('asep', 'GET', broken)).statusCode, 422)
 })

@@ -18,12 +18,7 @@ import { isTypable, type KindOfCase, kindsOf, sectionsOf } from '../../../core/p
 import type { OfficeDeps } from '../frame/office.ts'
 import { findOwnRegency, findTurns } from '../../../core/perkara/queue/queue-store.ts'
 import { readBundleLines } from './bundle-lines.ts'
-import {
-  findPage,
-  QUEUE_QUERY,
-  type QueueQuery,
-  skipToPage,
-} from '../../../administration/tugas/queue/find-cases.ts'
+import { findPage, QUEUE_QUERY, type QueueQuery } from '../../../administration/tugas/queue/find-cases.ts'
 import { hrefOf, INBOX } from '../../../core/perkara/queue/queue-address.ts'
 import { linkOfAct, linkOfQueue, QueuePage } from './queue-page.tsx'
 import { INBOX_QUERY, type InboxQuery } from '../../../administration/tugas/pages/inbox-address.ts'
@@ -63,16 +58,17 @@ export function addQueuePages(scope: FastifyInstance, deps: OfficeDeps): void {
     },
   })
   const typed = scope.withTypeProvider<TypeBoxTypeProvider>()
-  const querystring = Type.Object({ ...QUEUE_QUERY.properties, halaman: Type.Optional(Type.String()) })
   for (const of of all)
-    typed.get(`/petugas/${of.kind.jenis}`, { schema: { querystring } }, async (request, reply) => {
-      const { halaman, ...asked } = request.query
-      const query = await runAct(deps, requireActor(request), async (act) => {
-        if (!kindsFor(act).includes(of)) throw new Problem('sesi.peran_salah')
-        return skipToPage(act, of, asked, Number(halaman))
-      })
-      return sendAnswer(reply, redirectAnswer(hrefOf(of.kind.jenis, query)))
-    })
+    typed.get(
+      `/petugas/${of.kind.jenis}`,
+      { schema: { querystring: QUEUE_QUERY } },
+      async (request, reply) => {
+        await runAct(deps, requireActor(request), async (act) => {
+          if (!kindsFor(act).includes(of)) throw new Problem('sesi.peran_salah')
+        })
+        return sendAnswer(reply, redirectAnswer(hrefOf(of.kind.jenis, request.query)))
+      },
+    )
 }
 
 /** A filter or a later page is about the work of this role. */

@@ -31,8 +31,7 @@ const [KABKOTA, KECAMATAN, DESA] = [4, 6, 10]
 const Periode = Type.String({ maxLength: 7 })
 const Kode = Type.String({ maxLength: 10 })
 const Compare = Type.Object({
-  /** `peta` is a released address, and compares by aid. */
-  menurut: Type.Optional(Type.Enum([...COMPARE_BY, 'peta'])),
+  menurut: Type.Optional(Type.Enum([...COMPARE_BY])),
   bagian: Type.Optional(Type.Enum([...PARTS])),
 })
 const Month = Type.Object({ periode: Periode })
@@ -98,7 +97,7 @@ function addPlaceRoutes(app: FastifyInstance, deps: AngkaDeps, bahasa: Bahasa): 
       const props = {
         ...(await readPlace(deps, periode, kode, bahasa)),
         context: pageContext(request),
-        compareBy: COMPARE_BY.find((one) => one === menurut) ?? 'bantuan',
+        compareBy: menurut ?? 'bantuan',
       }
       const page =
         bagian && hasPart(props, bagian) ? (

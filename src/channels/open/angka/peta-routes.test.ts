@@ -123,7 +123,7 @@ test('two regencies do not colour their province: it says how many count, on the
     [properties.kabkota_dihitung, properties.kabkota_semua, geometry.coordinates.length],
     [2, 27, 2],
   )
-  assert.match((await app.inject('/angka/2026-10?menurut=peta')).body, />Jawa Barat: 2 dari 27 /)
+  assert.match((await app.inject('/angka/2026-10?menurut=bantuan')).body, />Jawa Barat: 2 dari 27 /)
 })
 
 test('a map names its places, and no two names touch in either size', async () => {

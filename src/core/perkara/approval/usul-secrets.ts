@@ -83,13 +83,12 @@ export async function rewriteUsul(act: Act, row: PlainUsul): Promise<void> {
     where usul_id = ${row.usul_id} and kode_kabkota = ${row.kode_kabkota}`.execute(act.tx)
 }
 
-/** Encrypts the rows of earlier versions. One that waits is left for its first week, so that it can finish after a rollback. */
+/** Encrypts the rows of earlier versions. */
 export async function encryptStoredUsul(act: Act): Promise<void> {
   const { rows } = await sql<PlainUsul & Secrets>`
     select usul_id, isi, rahasia_enc, sebab_penolakan, sebab_enc, diambil_pada, kode_kabkota from usul_tindakan
-    where (diambil_pada is not null or waktu < ${act.now}::timestamptz - interval '7 days')
-      and (sebab_penolakan <> ${LOCKED}
-        or rahasia_enc is null and isi ?| ${PERSONAL}::text[] and isi::text ~ ${`"${SECRET_FIELD}": "`})`.execute(
+    where sebab_penolakan <> ${LOCKED}
+      or rahasia_enc is null and isi ?| ${PERSONAL}::text[] and isi::text ~ ${`"${SECRET_FIELD}": "`}`.execute(
     act.tx,
   )
   for (const row of rows) await rewriteUsul(act, decryptUsul(act, row))

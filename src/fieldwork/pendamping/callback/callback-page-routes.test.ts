@@ -140,11 +140,7 @@ test('nobody is told to telephone a client who signs or only writes, and a progr
     assert.match(list, /Belum dihubungi; jangan telepon/)
     assert.doesNotMatch(list, /Belum terhubung/)
     assert.deepEqual(await call('sesuai'), { perkara_id: '', menunggu: 'panggilan' })
-    const former = await post(`/panggilan/${perkara_id}`, {
-      cara: 'telepon',
-      hasil: 'tidak_sesuai',
-    })
-    assert.deepEqual([former.statusCode, former.headers['setara-menunggu']], [204, 'panggilan'])
+    assert.deepEqual(await call('tidak_sesuai'), { perkara_id: '', menunggu: 'panggilan' })
     const held = (await ask('budi', 'GET', url(client))).body
     assert.match(held, /lewat telepon \(Tidak sesuai\) mungkin dari orang lain/)
     assert.doesNotMatch(held, /Cabut persetujuan/)

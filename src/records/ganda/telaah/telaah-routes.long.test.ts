@@ -133,10 +133,9 @@ test('two officers agree about a provisional record and one with a NIK: merged; 
   const ukuran = (await ask('ratna', '/petugas/telaah/ukuran')).body
   assert.match(ukuran, /100,0%/)
   assert.match(ukuran, new RegExp(`Angka ini milik model ${padan.nama}, dipakai sejak`))
-  assert.equal(
-    (await ask('sri', `/petugas/telaah/${pasangan_id}/lepas`, { peristiwa_id: randomUUID() })).statusCode,
-    303,
-  )
+  const unmerge = async (who: 'rina' | 'hendra' | 'sri') =>
+    (await ask(who, `/petugas/telaah/${pasangan_id}/lepas`, { peristiwa_id: randomUUID() })).statusCode
+  assert.deepEqual([await unmerge('rina'), await unmerge('hendra'), await unmerge('sri')], [403, 403, 303])
   assert.match((await ask('sri', '/petugas/telaah')).body, /Menunggu pendapat pertama \(1\)/)
 })
 
