@@ -54,7 +54,7 @@ async function importText(actor: Actor, text: string, input: Partial<ImporInput>
 }
 async function codesOf(actor: Actor, impor: Impor): Promise<string[]> {
   const masks = await runAct(deps, actor, (act) => findMasks(act, impor, 1, 99))
-  return [...masks].map(([baris, mask]) => `${baris} ${kodeOf(mask).join(' ')}`)
+  return [...masks].toSorted(([a], [b]) => a - b).map(([baris, mask]) => `${baris} ${kodeOf(mask).join(' ')}`)
 }
 async function rows<T = Record<string, unknown>>(query: string, values: unknown[] = []): Promise<T[]> {
   return (await testDb.owner.query(query, values)).rows

@@ -47,14 +47,13 @@ export function berkas(name: string): string {
   return fileURLToPath(new URL(`../../../data/berkas/${name}`, import.meta.url))
 }
 
-/** An empty register of a regency on its own, with the doors of the import. Close it. */
-export async function createDesk() {
-  const testDb = await createTestDatabase()
+/** An empty register of a regency on its own, with the doors of the import. Close it, which closes a given database too. */
+export async function createDesk(given?: TestDatabase, keystore = createKeystoreForTest()) {
+  const testDb = given ?? (await createTestDatabase())
   const dir = await mkdtemp(join(tmpdir(), 'setara-berkas-'))
   await testDb.setJam(WINDOW_OPEN)
   await runWithout({ testDb })
   const { db } = testDb
-  const keystore = createKeystoreForTest()
   const deps = {
     db,
     keystore,

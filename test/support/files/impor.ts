@@ -77,8 +77,13 @@ export async function createImporClient(regency: Regency) {
 export const part = (head: string, body: string) =>
   `----batas\r\nContent-Disposition: form-data; ${head}\r\n\r\n${body}\r\n`
 
-/** The whole form: its fields, then the file. */
-export function fileForm(nama_berkas: string, text: string, fields: Record<string, string> = {}): string {
+/** The whole form: its fields, then the file. `tujuan` names the door as the API does, and chooses its first kind of list. */
+export function fileForm(
+  nama_berkas: string,
+  text: string,
+  { tujuan = 'usulan', ...others }: Record<string, string> = {},
+): string {
+  const fields = { isi: tujuan === 'register' ? 'penduduk' : tujuan, ...others }
   const before = Object.entries(fields).map(([name, value]) => part(`name="${name}"`, value))
   return `${before.join('')}${part(`name="berkas"; filename="${nama_berkas}"`, text)}----batas--\r\n`
 }

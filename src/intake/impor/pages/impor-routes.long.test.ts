@@ -1,13 +1,15 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { createTestDatabase } from '../../../../test/support/database.ts'
-import { createImporClient, part } from '../../../../test/support/files/impor.ts'
+import { createImporClient, fileForm, part } from '../../../../test/support/files/impor.ts'
 import { act, createRegency, DESA, type OfficerName } from '../../../../test/support/regency.ts'
+import { assertDescribed, schemaAt } from '../../../../test/support/pages/described.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { readXlsx } from '../../../../test/support/files/workbook.ts'
 import { createPenugasan, createPetugas } from '../../../core/petugas/petugas-store.ts'
 import { listUsulan } from '../../usulan/small-acts.ts'
 import { handOverImpor } from '../hand-over-impor.ts'
+import { describeImpor } from '../describe-impor.ts'
 import { COLUMNS } from '../../../core/table/vocabulary/header.ts'
 import { takeBackImpor } from '../take-back-impor.ts'
 
@@ -133,7 +135,7 @@ test('a form works without a script: upload, see the progress, download the resu
     (_, n) => `,Orang ${'abcdefghij'[n % 10]}${'klm'[n % 3]},${DESA},\r\n`,
   )
   const file = `nik,nama_lengkap,kode_desa,nama_ibu_kandung\r\n${lines.join('')}`
-  const sent = await accept(`${part('name="berkas"; filename="usul/an.csv"', file)}----batas--\r\n`)
+  const sent = await accept(fileForm('usul/an.csv', file))
   assert.equal(sent.statusCode, 303)
   const at = String(sent.headers.location)
   assert.match((await get(at)).body, /Sedang diperiksa/)
@@ -149,7 +151,8 @@ test('a form works without a script: upload, see the progress, download the resu
 test('nothing is stored for an invalid or interrupted form', async () => {
   const before = await countFiles()
   const whole = part('name="berkas"; filename="a.csv"', CSV)
-  for (const payload of ['', 'x', part('name="kamus"', 'siak'), whole.slice(0, -3)])
+  const kind = part('name="isi"', 'usulan')
+  for (const payload of ['', 'x', kind, kind + whole.slice(0, -3), `${whole}----batas--\r\n`])
     assert.equal((await form(payload)).statusCode, 422, payload)
   assert.equal(await countFiles(), before)
 })
@@ -173,7 +176,7 @@ test('findings are grouped by kind with examples; a row corrected on the page is
     `3201014108610005,Mama Yohana,,Maria,01-08-1961`,
   ]
   const file = ['nik,nama_lengkap,kode_desa,nama_ibu_kandung,tanggal_lahir', ...lines].join('\r\n')
-  const sent = await accept(`${part('name="berkas"; filename="perbaiki.csv"', file)}----batas--\r\n`)
+  const sent = await accept(fileForm('perbaiki.csv', file))
   const at = String(sent.headers.location)
   await drain()
   const before = (await get(at)).body
@@ -302,4 +305,13 @@ Jl. Melati 3,Krajan,2,1,SUPARMI,3201011203150007,3201015207550003,2,Bogor,1955-0
   )
   assert.deepEqual(rows, [{ kode_desa: DESA, jenis_kelamin: 'P', lahir: '1955-07-12' }])
   assert.match((await get(`/petugas/impor/${impor_id}`)).body, /Tidak ada yang perlu diperbaiki/)
+})
+
+test('the answers about an import are as the API describes them', async () => {
+  for (const text of [CSV.replace('Siti Aminah', 'Orang Impor'), 'a;b\n1;2\n']) {
+    const sent = await send(text)
+    assertDescribed(schemaAt(describeImpor(), '/impor/usulan', 'post', 'responses', '202'), sent.json())
+    const state = (await get(String(sent.headers.location))).json()
+    assertDescribed(schemaAt(describeImpor(), '/impor/{impor_id}', 'get', 'responses', '200'), state)
+  }
 })

@@ -5,7 +5,6 @@ import { Type } from 'typebox'
 import { Value } from 'typebox/value'
 import { LIMITS } from '../../../platform/lib/limits.ts'
 import { runBulkAct } from '../../../platform/audit/act.ts'
-import type { Actor } from '../../../platform/db/transaction.ts'
 import { htmlAnswer, jsonAnswer, redirectAnswer, sendAnswer } from '../../../platform/http/answer.ts'
 import { acceptFiles, isFileForm, readUpload } from '../../../platform/http/upload.ts'
 import { sendDownload } from '../../../platform/http/download.ts'
@@ -129,23 +128,16 @@ function addUpload(app: FastifyInstance, deps: ImporDeps): void {
   })
   routes.post(IMPOR, { bodyLimit: UPLOAD_BYTES_MAX }, async (request, reply) => {
     const { fields, name, chunks } = await readUpload(request, new Problem('impor.berkas_terlalu_besar'))
-    const kamus = fields.get('kamus') === 'dtks' ? 'dtks' : 'siak'
-    const said = kamus === 'dtks' ? { jawaban: { kamus } } : {}
     const actor = requireActor(request)
-    const kind = readKind(fields, actor)
+    const kind = fields.get('isi')
+    if (kind === undefined) throw new Problem('masukan.tidak_sah', { isian: 'isi' })
     if (!doorOf(kind))
       return sendAnswer(reply, redirectAnswer(await leadLocal(runOf(deps, request), actor, kind, chunks)))
-    const isSourced = fields.has('isi') && mayTake(actor, kind)
-    const purpose = readPurpose(
-      isSourced
-        ? new Map([
-            ...fields,
-            ['tujuan', doorOf(kind) ?? ''],
-            ['asal', fields.get('asal')?.trim() || NO_SOURCE],
-          ])
-        : fields,
-    )
-    const input = { nama_berkas: name, chunks, kamus, said, ...purpose } as const
+    const asal = fields.get('asal')?.trim() || NO_SOURCE
+    const purpose = mayTake(actor, kind)
+      ? readPurpose(new Map([...fields, ['tujuan', doorOf(kind) ?? ''], ['asal', asal]]))
+      : {}
+    const input = { nama_berkas: name, chunks, ...purpose }
     return sendAnswer(reply, redirectAnswer(await leadFile(runOf(deps, request), actor, kind, input)))
   })
   routes.post(`${IMPOR}/:impor_id/teruskan`, { schema: { params: Params } }, async (request, reply) => {
@@ -154,13 +146,6 @@ function addUpload(app: FastifyInstance, deps: ImporDeps): void {
     if (!kind || !mayTake(actor, kind)) throw new Problem('impor.tidak_ada')
     return sendAnswer(reply, redirectAnswer(await leadImpor(run, actor, impor, kind)))
   })
-}
-
-/** The form of earlier releases names a door. Problem sesi.peran_salah. */
-function readKind(fields: ReadonlyMap<string, string>, actor: Actor): string {
-  const kind = fields.get('isi') ?? KINDS.find(({ door }) => door === fields.get('tujuan'))?.nilai ?? 'usulan'
-  if (!fields.has('isi') && !mayTake(actor, kind)) throw new Problem('sesi.peran_salah')
-  return kind
 }
 
 /** What a file is for, when it is none of proposals. Problem masukan.tidak_sah. */

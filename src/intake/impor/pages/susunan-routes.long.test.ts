@@ -71,7 +71,7 @@ test('the officer corrects a column and looks again before anything is stored; a
   assert.match(at, /\/kolom$/)
   const fields = fieldsOf((await get(at, 'mimin')).body)
   assert.equal(fields['kolom.2'], 'nama_lengkap')
-  const looked = await submit(at, { ...fields, 'kolom.2': 'nama_ibu_kandung', lihat: 'ya' }, 'mimin')
+  const looked = await submit(at, { ...fields, 'kolom.2': 'nama_ibu_kandung', tampilkan: 'ya' }, 'mimin')
   assert.match(looked.body, />Ibu kandung<\/th>[\s\S]*<td>JAMIL/)
   const wrong = await submit(at, { ...fields, 'kolom.2': 'nik' }, 'mimin')
   assert.equal(wrong.statusCode, 422)
@@ -127,7 +127,7 @@ test('before anything is stored the officer sees sheets, hidden rows and unknown
   const word = Object.keys(fields).find((name) => name.startsWith('kata.pekerjaan')) ?? ''
   const job = /value="(transportasi)"/i.exec((await get(at)).body)?.[1] ?? ''
   const said = { ...fields, [word]: job, 'lembar.1': 'tidak', tersembunyi: 'ya' }
-  const looked = await submit(at, { ...said, lihat: 'ya' })
+  const looked = await submit(at, { ...said, tampilkan: 'ya' })
   assert.match(looked.body, /6 orang[\s\S]*<td>transportasi/)
   assert.deepEqual(fieldsOf(looked.body), { ...said, baris_tampil: '0.0.2' })
   assert.equal((await submit(at, { ...said, 'lembar.0': '', 'lembar.2': '' })).statusCode, 422)

@@ -69,7 +69,7 @@ export function addSusunanPage(app: FastifyInstance, path: string, openRun: Open
       read.isAsShown = false
     }
     let galat: Problem | null = null
-    if ((form[NEXT_VIEW] ?? form['lihat']) === undefined && read.isAsShown)
+    if (form[NEXT_VIEW] === undefined && read.isAsShown)
       try {
         const { impor_id } = await arrangeImpor(run, requireActor(request), impor, waiting)
         return sendAnswer(reply, redirectAnswer(`${path}/${impor_id}`))

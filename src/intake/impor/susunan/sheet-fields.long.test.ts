@@ -57,7 +57,7 @@ test('a value can mean a programme, and an unknown word of a column that is read
     [wordField('pekerjaan', 'Juragan')]: 'lewati',
   }
   const file = csvOf(tableOf(rows))
-  const { text } = await desk.sendPage('register', file, { jawaban: { ...jawaban, lihat: 'ya' } })
+  const { text } = await desk.sendPage('register', file, { jawaban: { ...jawaban, tampilkan: 'ya' } })
   assert.match(text, /Juragan \(1\) tidak ikut.*Tidak ikut: Juragan/)
   await desk.sendPage('register', file, { jawaban })
   assert.deepEqual(await aidOf(people), ['PKH', '', undefined, undefined])
@@ -186,7 +186,7 @@ test('a mover who takes part in a list of the dead is not reported dead', async 
   const people = inventHeads(1)
   await desk.send('register', csvOf(tableOf(people)), { tanggal: '2026-10-01' })
   const Info = 'pindah ke Garut'
-  const jawaban = { daftar: 'meninggal', [`saring.13.${hashWord(Info)}`]: 'ya', lihat: 'ya' }
+  const jawaban = { daftar: 'meninggal', [`saring.13.${hashWord(Info)}`]: 'ya', tampilkan: 'ya' }
   const { text } = await desk.sendPage('register', csvOf(tableOf(people.map((one) => ({ ...one, Info })))), {
     jawaban,
   })
@@ -390,7 +390,7 @@ test('registered people need no village, and stay in theirs; a column may name t
   })
   assert.match(text, /Baru 1 Sama 2 .*Berubah 0/)
   assert.deepEqual(await villagesOf(people), [CILEUNYI_WETAN, NEIGHBOUR, NEIGHBOUR, CILEUNYI_WETAN])
-  const jawaban = { ...VILLAGE, 'periksa.pindah': 'ya', lihat: 'ya' }
+  const jawaban = { ...VILLAGE, 'periksa.pindah': 'ya', tampilkan: 'ya' }
   const moved = await desk.sendPage('register', csvOf(namesOf(people.slice(0, 2))), { jawaban })
   assert.match(moved.text, /Berubah: desa.*1 orang tercatat di desa lain/)
 })
@@ -454,7 +454,7 @@ test('codes that may be a status are named above the sheet, and a title among th
     n ? '1' : '0',
   ])
   const file = csvOf([['NIK', 'Nama', 'Kode Desa', 'Flag'], ...rows.toSpliced(2, 0, ['B. Susulan'])])
-  const { preview, doubted } = await desk.sendPage('usulan', file, { jawaban: { lihat: 'ya' } })
+  const { preview, doubted } = await desk.sendPage('usulan', file, { jawaban: { tampilkan: 'ya' } })
   assert.equal(doubted, 'Flag 1 (2) 0 (1)')
   assert.match(preview, /Semua 3 Baru 3 /)
 })
@@ -482,7 +482,7 @@ test('the sheet says what is stored, what is proposed, and which columns decide'
   const file = csvOf([['Calon Penerima RTLH'], head, ...rows])
   const send = (jawaban: Record<string, string>) =>
     desk.sendPage('usulan', file, { wilayah: CILEUNYI_WETAN, jawaban })
-  const twice = await send({ 'kolom.2': 'rt', 'kolom.3': 'rt', lihat: 'ya' })
+  const twice = await send({ 'kolom.2': 'rt', 'kolom.3': 'rt', tampilkan: 'ya' })
   assert.match(twice.preview, /Bila "Calon Penerima RTLH" berarti bantuan lain.*Unggah daftar nama/)
   assert.match(twice.preview, /Tidak disimpan: "Pendapatan", "Luas Tanah"\./)
   assert.doesNotMatch(twice.preview, /disimpan tanpa:[^.]*Hubungan|(Tanah|Wali): "/)
@@ -569,7 +569,7 @@ test('labels under the head and a dateline are no people, and scores and days dr
 test('somebody without a NIK right above the first number is a person', async () => {
   const rows = inventHeads(2).map((one, n) => [`${n + 1}`, one.nama_lengkap, one.nik])
   const file = csvOf([['No', 'Nama', 'NIK'], ['baru', 'Sukarsih', ''], ...rows])
-  const { preview } = await desk.sendPage('register', file, { jawaban: { lihat: 'ya' } })
+  const { preview } = await desk.sendPage('register', file, { jawaban: { tampilkan: 'ya' } })
   assert.match(preview, /baris: 3 orang/)
 })
 

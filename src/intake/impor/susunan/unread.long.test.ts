@@ -461,7 +461,7 @@ test('a replacement takes only their own row, and nothing of the first person', 
   const table = tableOf(rows)
   const swap = `ambil.${table[0]?.indexOf('nik')}.15`
   const jawaban = { daftar: 'pkh', kk_turun: 'ya', 'saring.14': swap, 'baris.3': 'pergi' }
-  const { text } = await desk.sendPage('register', csvOf(table), { jawaban: { ...jawaban, lihat: 'ya' } })
+  const { text } = await desk.sendPage('register', csvOf(table), { jawaban: { ...jawaban, tampilkan: 'ya' } })
   assert.match(text, /Milik belum diputuskan.* 3 Perlu dilihat/)
   await desk.sendPage('register', csvOf(table), { jawaban: { ...jawaban, 'saring.13.milik': 'lama' } })
   const all = await desk.stored()
@@ -606,7 +606,7 @@ test('a confirmed date of death stays when another NIK is chosen, and the sender
       ],
     ])
     const jawaban = { 'kolom.1': 'tanggal_meninggal', 'saring.4': 'ambil.2.5' }
-    const looked = await desk.sendPage('register', file, { jawaban: { ...jawaban, lihat: 'ya' } })
+    const looked = await desk.sendPage('register', file, { jawaban: { ...jawaban, tampilkan: 'ya' } })
     assert.match(looked.text, /Milik belum diputuskan.* 2 Perlu dilihat/)
     const { text, tahap, impor_id } = await desk.sendPage('register', file, {
       jawaban: { ...jawaban, 'saring.1.milik': owner },
@@ -648,7 +648,7 @@ test('the answer about a row stands over those about its list, its column and it
     assert.match(text, /Meninggal atau pergi menurut berkas 2 /)
     assert.doesNotMatch(text, /3 orang di daftar ini/)
   }
-  const jawaban = { 'kolom.13': '', 'baris.2': 'pergi', lihat: 'ya' }
+  const jawaban = { 'kolom.13': '', 'baris.2': 'pergi', tampilkan: 'ya' }
   const again = await desk.sendPage('register', familyWith('Ket', ['wafat']).file, { jawaban })
   assert.match(again.text, /Meninggal atau pindah\? Benar/)
 })
@@ -956,7 +956,7 @@ test('an attempt that stopped at a question waits no longer once its file is sto
   await desk.send('register', file, { jawaban: { daftar: 'pbi', 'saring.13': 'semua' } })
   assert.equal(await countTasks(), before)
   const other = await xlsxOf({ Usulan: familyWith('Info Lembar', ['', 'jadi TKI']).table })
-  const { impor_id, tahap } = await desk.sendPage('usulan', other, { jawaban: { lihat: 'ya' } })
+  const { impor_id, tahap } = await desk.sendPage('usulan', other, { jawaban: { tampilkan: 'ya' } })
   await desk.send('usulan', other, { jawaban: { lembar: 'Usulan', 'saring.13': 'semua' } })
   const [now] = await query('select tahap from impor where impor_id = $1', impor_id)
   assert.deepEqual([tahap, now.tahap], ['disusun', 'ditarik'])

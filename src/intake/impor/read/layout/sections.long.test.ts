@@ -405,7 +405,7 @@ function listNoted(beside: string, notes: readonly string[]) {
 
 /** The parameters of a sheet's notes. It stores nothing. */
 async function listNotes(file: ReturnType<typeof csvOf>): Promise<string[]> {
-  const { fields } = await desk.sendPage('usulan', file, { ...OPERATOR, jawaban: { lihat: 'ya' } })
+  const { fields } = await desk.sendPage('usulan', file, { ...OPERATOR, jawaban: { tampilkan: 'ya' } })
   return Object.keys(fields).filter((one) => one.startsWith('saring.kaki'))
 }
 
@@ -480,7 +480,7 @@ test('decile and dwelling in a row with a replacement are filled in as the first
     ['1', 'tanah', ...pair],
   ])
   const jawaban = { ...VILLAGE, daftar: 'pkh', 'saring.4': 'ambil.2.5' }
-  const { text } = await desk.sendPage('register', file, { jawaban: { ...jawaban, lihat: 'ya' } })
+  const { text } = await desk.sendPage('register', file, { jawaban: { ...jawaban, tampilkan: 'ya' } })
   assert.equal(text.match(/Milik [^"]*"NIK"/g)?.length, 2, text)
 })
 
