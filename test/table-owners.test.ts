@@ -10,7 +10,7 @@ import { listFiles } from './support/repository/source.ts'
 
 const LIST = 'test/table-crossings.txt'
 /** Lower it with each line that leaves the list. Never raise it. */
-const LIST_LENGTH = 265
+const LIST_LENGTH = 263
 
 /** Erasure, backup and format conversion need every table as it is stored. */
 const EXEMPT: readonly string[] = [

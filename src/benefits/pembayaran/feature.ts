@@ -29,7 +29,6 @@ import { reassignPerintah, withdrawPerintah } from './perintah/putusan/decide-or
 import { chooseMitra } from '../mitra/look-mitra.ts'
 import { announceJadwal, withdrawJadwal } from './jadwal/announce-jadwal.ts'
 import { JADWAL_JOB, runJadwal } from './jadwal/tell-jadwal.ts'
-import { MIRROR_JOB, runMirror } from './susulan/earlier-release.ts'
 import { deferredWork } from './outage/deferred-work.ts'
 
 export const feature: Feature<unknown, { findMitra: FindMitra; office: PageDeps }> = {
@@ -106,10 +105,6 @@ export const feature: Feature<unknown, { findMitra: FindMitra; office: PageDeps 
       about: 'Writes the payment orders of lists that an earlier release has sent.',
       atStart: true,
       run: () => adoptDownloads(deps),
-    },
-    [MIRROR_JOB]: {
-      about: 'Files arrears that were sent during an outage in the regencies that they came from.',
-      run: (isi) => runMirror(deps, sistem, isi),
     },
     [ARREARS_JOB]: {
       about:

@@ -53,8 +53,6 @@ export async function recordDownload(
   download: {
     berkas_id: string
     kode_kabkota: string
-    /** For a release without arrears. */
-    tempat: readonly string[]
     dilindungi: readonly string[]
     pasti: boolean
     urutan: number | null
@@ -62,7 +60,7 @@ export async function recordDownload(
   },
 ): Promise<void> {
   await sql`insert into penerima_unduhan (unduhan_id, berkas_id, tempat, pasti, waktu, urutan, dilindungi, tertunda, kode_kabkota)
-    values (${uuid7(act.now)}, ${download.berkas_id}, ${download.tempat}::uuid[], ${download.pasti}, ${act.now},
+    values (${uuid7(act.now)}, ${download.berkas_id}, ${download.dilindungi}::uuid[], ${download.pasti}, ${act.now},
       ${download.urutan}, ${download.dilindungi}::uuid[], ${download.tertunda ?? null}::uuid[], ${download.kode_kabkota})`.execute(
     act.tx,
   )

@@ -7,7 +7,6 @@ import { findKuasaOrAsked } from '../../../core/kepesertaan/payee/asked-delivery
 import { findRearranged } from '../handover.ts'
 import { findPayeesWithNewNik } from '../payees/find-new-nik.ts'
 import { findResumed, withhold, findDoubts } from '../withhold.ts'
-import { findTempat } from '../susulan/earlier-release.ts'
 import { deferMovers, listDeferred } from '../outage/deferred.ts'
 
 /** One regency's part of a list that somebody took. */
@@ -52,7 +51,6 @@ export async function recordSplit(act: Act, part: Part, { held }: Split): Promis
   await recordDownload(act, {
     berkas_id,
     kode_kabkota,
-    tempat: await findTempat(act, part, held),
     dilindungi: held,
     tertunda: listDeferred(part.deferred),
     urutan: part.urutan ?? null,

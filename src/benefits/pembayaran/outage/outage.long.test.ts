@@ -21,7 +21,6 @@ import {
 import { answerPindah, sendPindah } from '../../../records/individu/pindah/move-regency.ts'
 import { runPindah } from '../../pbi/move-insured.ts'
 import { recordKuota } from '../../penetapan/record-kuota.ts'
-import { MIRROR_JOB, runMirror } from '../susulan/earlier-release.ts'
 import { runArrears } from '../susulan/follow-arrears.ts'
 import { openPublicLog } from '../../../../test/support/aid/public-log.ts'
 import { reportDeath } from '../../../../test/support/records/kematian.ts'
@@ -182,12 +181,6 @@ test('arrears go out during an outage, and who has left for the lost regency get
     assert.deepEqual(await bank('2027-03', BOGOR, 'perubahan'), ['Bibah 0 tertunda'])
   })
   await setDay('2027-03-23')
-  const { rows: jobs } = await testDb.db.pools.pekerja.query(
-    'select payload from graphile_worker._private_jobs j join graphile_worker._private_tasks t on t.id = j.task_id where identifier = $1',
-    [MIRROR_JOB],
-  )
-  assert.ok(jobs.length > 0)
-  for (const { payload } of jobs) await runMirror(regency.setara, actor('sistem'), payload)
   await runArrears(regency.setara, actor('sistem'), {})
   assert.deepEqual(await bank('2027-03', BOGOR, 'perubahan'), ['Bibah 200000'])
   assert.deepEqual(await bank('2027-03', CILACAP, 'susulan'), ['Bibah 200000'])

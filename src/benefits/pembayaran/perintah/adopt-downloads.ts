@@ -19,7 +19,7 @@ export const ADOPT_JOB = 'pembayaran.perintah'
 type Pending = List & { berkas_id: string }
 
 /**
- * Writes the orders of lists that a release without orders has sent, before an upgrade or after a rollback. Nothing else
+ * Writes the orders of lists that a release without orders has sent, before an upgrade or after a failed one. Nothing else
  * infers from a download what it carried. All regencies' go in the order of their time, because a mover's first one counts.
  * During an outage only the `needed` regencies' do, whose downloads then hold their movers back.
  */

@@ -10,7 +10,7 @@ import { listPeriod } from '../../../core/aturan/owed-months.ts'
 import { entryIn, findHistories } from '../../penetapan/public.ts'
 import { findPayable, listOf } from './find-payees.ts'
 import { followArrears } from './follow-arrears.ts'
-import { closeCarried } from './earlier-release.ts'
+import { closeCarried } from './close-carried.ts'
 
 /** One regency's arrears list. */
 type Part = Cut & { isi_daftar: ArrearsList }

@@ -13,7 +13,7 @@ import { findBatches, findBatch, recordExits, mayBePayableSql } from './susulan-
 import { settleClaims } from './claims.ts'
 import { type Payable, findPayees } from './find-payees.ts'
 import { oweUnsealed } from './owe-unsealed.ts'
-import { closeCarried } from './earlier-release.ts'
+import { closeCarried } from './close-carried.ts'
 import { adoptDownloads } from '../perintah/adopt-downloads.ts'
 import { correctLedger } from '../../penetapan/public.ts'
 import { unsettledRegenciesSql } from '../../../records/individu/public.ts'

@@ -21,15 +21,15 @@ export interface ArrearOrder {
 }
 
 /**
- * Gives these arrears to a download before any of them leaves. Returns those that it has for the first time, and the orders of
- * those that another has. As on a month's list, a paying partner takes over what only an officer's file or a silent partner has
+ * Gives these arrears to a download before any of them leaves. Returns the orders of those that another has.
+ * As on a month's list, a paying partner takes over what only an officer's file or a silent partner has
  * carried. A partner that is in doubt itself reads the latter once, as a copy.
  */
 export async function orderArrears(
   act: Act,
   download: Download,
   ids: readonly string[],
-): Promise<{ fresh: string[]; others: Map<string, ArrearOrder> }> {
+): Promise<Map<string, ArrearOrder>> {
   const { berkas_id, isi_daftar, kode_kabkota } = download
   await lockOrders(act, download)
   await requireNotWithdrawn(act, download)
@@ -52,7 +52,7 @@ export async function orderArrears(
   if (receiver && fates.has('copy'))
     await sql`update susulan_keluar set salinan_mitra = array_append(salinan_mitra, ${receiver.mitra_id}::uuid)
       where kode_kabkota = ${kode_kabkota} and susulan_id = any (${idsOf('copy')}::uuid[])`.execute(act.tx)
-  return { fresh, others: new Map((fates.get('sent') ?? []).map((row) => [row.susulan_id, row])) }
+  return new Map((fates.get('sent') ?? []).map((row) => [row.susulan_id, row]))
 }
 
 /** What a release without orders has sent stays where it is: that release told every later reader not to pay it. */

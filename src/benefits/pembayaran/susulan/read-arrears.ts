@@ -13,7 +13,6 @@ import { fillList } from './arrears-list.ts'
 import { findKuasaOrAsked } from '../../../core/kepesertaan/payee/asked-delivery.ts'
 import type { Kuasa } from '../../../core/kepesertaan/payee/kuasa.ts'
 import { handoverOf } from '../handover.ts'
-import { mirrorSent } from './earlier-release.ts'
 import { noteOrdered, recordDownload } from '../list/download-store.ts'
 import { type ArrearOrder, orderArrears } from './order-arrears.ts'
 import { showAddress } from '../payees/shown-address.ts'
@@ -43,7 +42,6 @@ export async function* readArrears(
   const isListed = sql`s.program = ${taken.program} and (k.periode = ${taken.periode} or ${isLeftOver})
     and k.lewat = any (${ARREARS_LISTS}::text[]) and starts_with(k.kode_desa, ${taken.wilayah})
     and ${unfinished.includes(taken.berkas_id) ? sql`true` : isNoNews}`
-  const sent: string[][] = []
   for (const ids of await asSystem((act) => findBatches(act, kode_kabkota, isListed))) {
     const payable = await asSystem((act) => findListed(act, taken, ids))
     const own = payable.filter((one) => listOf(one) === taken.isi_daftar)
@@ -52,13 +50,11 @@ export async function* readArrears(
     const individuIds = own.flatMap(({ payee }) => (payee.pindah_id === null ? payee.individu_id : []))
     const kuasa = await asSystem((act) => findKuasaOrAsked(act, { kode_kabkota, individuIds }))
     const rows = await run((act) => nameRows(act, own, mark, kuasa))
-    const { fresh, others } = await asSystem((act) => orderArrears(act, taken, [...rows.keys()]))
-    sent.push(fresh)
+    const others = await asSystem((act) => orderArrears(act, taken, [...rows.keys()]))
     yield [...rows]
       .map(([id, row]) => markRow(row, others.get(id), unfinished))
       .toSorted((a, b) => a.acuan.localeCompare(b.acuan) || a.periode.localeCompare(b.periode))
   }
-  await asSystem((act) => mirrorSent(act, taken, sent.flat()))
 }
 
 /** A payer fetches each list once. So it also gets what has come onto an earlier one since, and no download has had, or only a silent partner's. */
@@ -78,7 +74,6 @@ async function findListed(act: Act, taken: Taken, ids: readonly string[]): Promi
   if (isKeptToReach(act.tx) && payable.length < arrears.length)
     await recordDownload(act, {
       ...taken,
-      tempat: [],
       dilindungi: [],
       pasti: true,
       urutan: null,

@@ -374,18 +374,13 @@ test('without the ministry, a withheld month of PKH is an arrear only if no list
   assert.doesNotMatch(await readPage(gita), /Bantuan yang masih terutang/)
 })
 
-test('a release without arrears reads that a month has gone out as one, and no notice that it cannot word', async () => {
-  const asEarlier = (query: string) =>
-    direct(testDb, actor('sistem'), [[`set local app.susulan = ''`], [query]])
-  const hana = `(select keluarga_id from susulan where program = 'PKH' and periode = '2027-06')`
-  const downloads = `select 1 / count(*) from penerima_berkas b join penerima_unduhan u using (berkas_id, kode_kabkota)
-    where program = 'PKH' and periode = '2027-06' and ${hana} <> all (tempat)`
-  await asEarlier(`${downloads} and cermin`)
-  await assert.rejects(asEarlier(`${downloads} and not cermin`), /by zero/)
-  await assert.rejects(direct(testDb, actor('sistem'), [[downloads]]), /by zero/)
+test('a release without arrears, while it serves during an upgrade, reads no notice that it cannot word', async () => {
   const notices = `select 1 / count(*) from kabar where kode ~ '^(kuasa|penahanan)'`
   await direct(testDb, actor('sistem'), [[notices]])
-  await assert.rejects(asEarlier(notices), /by zero/)
+  await assert.rejects(
+    direct(testDb, actor('sistem'), [[`set local app.susulan = ''`], [notices]]),
+    /by zero/,
+  )
 })
 
 const UNTAKEN_PKH = /program=PKH&amp;periode=2027-07[^"]*isi_daftar=susulan"/

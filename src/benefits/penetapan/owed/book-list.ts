@@ -30,7 +30,7 @@ export async function bookList(
   })
 }
 
-/** Books the list in force if a release without the ledger wrote it: before the upgrade, or after a rollback. */
+/** Books the list in force if a release without the ledger wrote it: before the upgrade, or after a failed upgrade. */
 export async function openLedger(act: Act, list: DecidedList): Promise<void> {
   const rounds = await findRounds(act, list)
   if (rounds.some(({ periode, tercatat }) => !tercatat && periode >= list.periode)) return

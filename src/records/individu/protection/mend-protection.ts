@@ -6,7 +6,7 @@ import { endExposedPins } from './handed-pins.ts'
 
 export const MEND_JOB = 'perlindungan.ikuti'
 
-/** Job: an earlier version that served during an upgrade, or after a rollback, has stored rows without their level. */
+/** Job: an earlier version that served during an upgrade, or after a failed upgrade, has stored rows without their level. */
 export async function mendProtection(deps: ActDeps, sistem: Actor): Promise<void> {
   for (const kode of await runAct(deps, sistem, findPopulatedKabkota))
     await runAct(deps, { ...sistem, kabkota: kode }, async (act) => {
