@@ -11,18 +11,21 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { basename, join } from 'node:path'
-import { after, before, test } from 'node:test'
+import { after, before, test, type TestContext } from 'node:test'
 import { createCadangan, type Cadangan, nameCadangan } from '../src/platform/cadangan/create-cadangan.ts'
 import { createRecoveryKey, readRecipient, readRecoveryKey } from '../src/platform/cadangan/recovery-key.ts'
-import { openPair } from '../src/platform/cadangan/restore-cadangan.ts'
+import { openPair, restoreCadangan } from '../src/platform/cadangan/restore-cadangan.ts'
 import { writeRecipient } from '../src/platform/cadangan/run-cadangan.ts'
 import { isTrialDue, tryCadangan } from '../src/platform/cadangan/try-cadangan.ts'
 import { LaunchProblem } from '../src/platform/db/launch-problem.ts'
-import { roleUrls } from '../src/platform/db/prepare-database.ts'
+import { prepareEmpty, roleUrls, withClient } from '../src/platform/db/prepare-database.ts'
 import { recordOutcome } from '../src/platform/cadangan/record-outcome.ts'
 import { DAY_MS } from '../src/platform/lib/duration.ts'
 import { openKeystore } from '../src/platform/keys/keys.ts'
 import { ownPrograms } from '../src/core/aturan/file/own-programs.ts'
+import { countRows } from '../src/platform/cadangan/count-rows.ts'
+import { hasKeyFiles } from '../src/platform/keys/key-file.ts'
+import { readOwnMigrations } from '../src/main/assembly/setara.ts'
 import { createLog } from '../src/main/adapters/log.ts'
 import { CADANGAN_JOB, COPY_JOB, createBackupJobs } from '../src/main/assembly/backup-jobs.ts'
 import { readConfig } from '../src/main/settings/config.ts'
@@ -36,7 +39,7 @@ import { remove } from './support/cluster.ts'
 import { createTestDatabase, type TestDatabase } from './support/database.ts'
 import { freshHome } from './support/operation/launch.ts'
 import { createRegency } from './support/regency.ts'
-import { openServer } from './support/server.ts'
+import { dropDatabase, openServer } from './support/server.ts'
 
 // A whole register is backed up and restored on another machine in install.long.test.ts.
 const paper = createRecoveryKey()
@@ -143,6 +146,41 @@ function night(env: Record<string, string>, isi?: object): Promise<string[]> {
   return runNight({ config, urls: roleUrls(testDb.url) }, isi)
 }
 
+/** For the rest of this test, the latest upgrade began to serve at that moment. */
+async function upgradeAt(t: TestContext, moment: string) {
+  await testDb.owner.query(
+    `insert into rilis (versi, migrasi, mulai, menit_sehat) values ('99.0.0', '0001', $1, 60)`,
+    [moment],
+  )
+  t.after(() => testDb.owner.query('delete from rilis'))
+}
+
+test('a backup that a newer release has served is refused, and leaves its place empty', async (t) => {
+  await upgradeAt(t, '2026-01-01')
+  const home = freshHome()
+  homes.push(home)
+  const own = { data: join(home, 'data'), kunci: join(home, 'data-kunci') }
+  const made = await createCadangan(
+    { ownerUrl: testDb.url('setara_migrasi'), ...within(old) },
+    own,
+    recipient,
+  )
+  const server = await openServer()
+  const database = `baru_${process.pid}`
+  t.after(() => dropDatabase(server, database).then(() => server.close()))
+  const urls = await prepareEmpty({
+    adminUrl: server.nodes[0],
+    database,
+    keyDir: server.keyDir,
+    prefix: 'setara',
+  })
+  const target = { ownerUrl: urls.setara_migrasi, ...within(home), migrations: readOwnMigrations() }
+  const pair = await openPair([made.data.path, made.kunci.path], identity)
+  await assert.rejects(restoreCadangan(pair, target), /sudah berjalan dengan Setara 99\.0\.0/)
+  assert.deepEqual(await withClient(target.ownerUrl, (owner) => countRows(owner, 'public')), {})
+  assert.ok(!hasKeyFiles(target.keyDir))
+})
+
 test('the night deletes what a killed backup has left, and its retry writes no second copy', async () => {
   const dir = join(old, 'ulang')
   mkdirSync(dir)
@@ -161,11 +199,11 @@ test('the night deletes what a killed backup has left, and its retry writes no s
   assert.equal(readdirSync(dir).filter((name) => name.endsWith('.data')).length, 1)
 })
 
-test('a full disk gives up its oldest backups, never a good or recent one, and none in vain', async (t) => {
+test('a full disk gives up its oldest backups, never a good or recent one or an upgrade’s, and none in vain', async (t) => {
   const home = freshHome()
   homes.push(home)
   const { ukuran } = backup
-  if (spawnSync('mount', ['-t', 'tmpfs', '-o', `size=${ukuran * 10}`, 'tmpfs', home]).status !== 0)
+  if (spawnSync('mount', ['-t', 'tmpfs', '-o', `size=${ukuran * 11}`, 'tmpfs', home]).status !== 0)
     return t.skip('this user may not mount a small disk')
   t.after(() => spawnSync('umount', [home]))
   cpSync(within(old).keyDir, within(home).keyDir, { recursive: true })
@@ -182,19 +220,20 @@ test('a full disk gives up its oldest backups, never a good or recent one, and n
     const { bavail, bsize } = statfsSync(home)
     writeFileSync(join(home, 'lain'), Buffer.alloc(bavail * bsize))
   }
-  const listKept = () => [300, 250, 200, 150, 100, 3, 2].filter((days) => existsSync(pathOf(days)))
+  const listKept = () => [300, 280, 250, 200, 150, 100, 3, 2].filter((days) => existsSync(pathOf(days)))
   const env = { SETARA_DATA: home, SETARA_CADANGAN_KUNCI: keys }
   await recordOutcome(ownerUrl, { jenis: 'dicoba', per: ago(300) })
   await recordOutcome(ownerUrl, { jenis: 'dibuat', per: ago(250), ukuran })
+  await upgradeAt(t, ago(270))
 
-  store(300, 250, 200, 3, 2)
+  store(300, 280, 250, 200, 3, 2)
   assert.match((await night(env)).join(), /^dibuat Cadangan tidak bisa ditulis \(ENOSPC\)/)
-  assert.deepEqual(listKept(), [300, 250, 200, 3, 2])
-  assert.deepEqual([readdirSync(dir).length, readdirSync(keys)], [5, []], 'nothing of the failed one stays')
+  assert.deepEqual(listKept(), [300, 280, 250, 200, 3, 2])
+  assert.deepEqual([readdirSync(dir).length, readdirSync(keys)], [6, []], 'nothing of the failed one stays')
 
   store(150, 100)
   assert.deepEqual(await night(env), ['dibuat'])
-  assert.deepEqual(listKept(), [300, 250, 100, 3, 2])
+  assert.deepEqual(listKept(), [300, 280, 250, 100, 3, 2])
   const { bavail, blocks } = statfsSync(home)
   assert.ok(bavail >= blocks * 0.05, 'the register keeps room')
 
@@ -214,6 +253,8 @@ function openCopier(home: string, recoveryKey = paper) {
       SETARA_CADANGAN_JAUH: to.data,
       SETARA_CADANGAN_KUNCI_JAUH: to.kunci,
     })
+    // under a stopped clock, a success and a failure would be equally new
+    await testDb.setJam(null)
     const jobs = createBackupJobs({ config, urls: roleUrls(testDb.url), log: createLog('silent') })
     await jobs[CADANGAN_JOB].run({}, '')
     await jobs[COPY_JOB].run({}, '')
@@ -254,6 +295,27 @@ test('copies delete only this register’s old keys, and each paper finds its ow
 
   await copy(to)
   assert.deepEqual(listLeft(), ['recentKeys', 'oldData', 'notOurs'])
+})
+
+test('the backup before an upgrade stays here and off the machine, while others of its day go', {
+  skip: NO_RCLONE,
+}, async (t) => {
+  const [home, remote] = [freshHome(), freshHome()]
+  homes.push(home, remote)
+  const copy = () => openCopier(home)({ data: `:local:${remote}/data`, kunci: `:local:${remote}/kunci` })
+  await copy()
+  const day = new Date(Date.now() - 60 * DAY_MS).toISOString().slice(0, 10)
+  const names = ['01', '02', '04', '05'].map((hour) => nameCadangan(`${day}T${hour}:00:00.000Z`, 'data'))
+  const places = [join(home, 'cadangan'), join(remote, 'data', readdirSync(join(remote, 'data')).join())]
+  for (const dir of places) for (const name of names) writeFileSync(join(dir, name), '')
+  await upgradeAt(t, `${day}T03:00:00Z`)
+  await copy()
+  for (const dir of places)
+    assert.deepEqual(
+      names.map((name) => existsSync(join(dir, name))),
+      [false, true, false, true],
+      dir,
+    )
 })
 
 test('a copy that fails costs no backup, and the status says why', { skip: NO_RCLONE }, async () => {

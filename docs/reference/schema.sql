@@ -8061,6 +8061,15 @@ create policy buat on kejadian_bantuan for insert with check (dalam_lingkup(kode
 grant select on kejadian_bantuan to setara_nasional, setara_pekerja, setara_petugas;
 grant insert on kejadian_bantuan to setara_petugas;
 
+create table rilis (
+  versi text not null,
+  migrasi text not null,
+  mulai timestamptz default now() not null,
+  menit_sehat integer default 0 not null,
+  dihitung timestamptz default now() not null,
+  primary key (versi, migrasi)
+);
+
 create or replace function sebar(tabel regclass, kolom text default null) returns void language plpgsql as $$
 begin
   if not exists (select from pg_extension where extname = 'citus') then return; end if;

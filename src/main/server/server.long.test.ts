@@ -183,7 +183,7 @@ test('files with a hash in their name are cached for a year; pages about people 
   assert.equal(await cacheOf(STYLE.path), 'public, max-age=31536000, immutable')
   assert.equal(await cacheOf(OFFLINE.path), 'public, max-age=31536000, immutable')
   assert.equal(await cacheOf('/cek'), 'no-store')
-  assert.equal(await cacheOf('/sanggahan'), 'no-store')
+  assert.equal(await cacheOf('/api/v1/sanggahan'), 'no-store')
 })
 
 test('the query string of a request is not in the log', async () => {
@@ -290,6 +290,24 @@ test('after kill -9 of the launcher, the server process stops by itself and free
   for (let i = 0; i < 2_400 && (await isUp()); i++) await new Promise((resolve) => setTimeout(resolve, 50))
   assert.equal(await isUp(), false)
   assert.equal((await fetch(`${address}/sehat`)).status, 200, 'the database stays for those who still use it')
+})
+
+test('a server records its release, and none opens a register that a newer one has served for an hour', async (t) => {
+  const setara = await openSetara(readConfig({ SETARA_DATA: home, SETARA_LOG: 'silent' }))
+  const ask = (query: string) => withClient(setara.urls.setara_migrasi, (owner) => owner.query(query))
+  t.after(async () => {
+    await ask(`delete from rilis where versi = '99.0.0'`)
+    await setara.close()
+  })
+  assert.deepEqual((await ask('select versi from rilis')).rows, [{ versi: VERSI }])
+  await ask(`insert into rilis (versi, migrasi, menit_sehat) select '99.0.0', migrasi, 59 from rilis`)
+  await command('migrasi')
+  await ask(`update rilis set menit_sehat = 60 where versi = '99.0.0'`)
+  for (const name of ['migrasi', 'server', 'worker']) {
+    const { code, stderr } = await runCommand(home, name)
+    assert.equal(code, 1, name)
+    assert.match(stderr, /sudah berjalan dengan Setara 99\.0\.0[^]*memulihkan cadangan/)
+  }
 })
 
 test('a clock that is earlier than what the register has recorded is told at the start', async () => {

@@ -4,6 +4,7 @@ import { open } from 'node:fs/promises'
 import { basename } from 'node:path'
 import type { Readable } from 'node:stream'
 import { text } from 'node:stream/consumers'
+import { findUpgradeMoment } from '../db/installation/rilis.ts'
 import { LaunchProblem } from '../db/launch-problem.ts'
 import { withClient } from '../db/prepare-database.ts'
 import { type BackupFolders, listLastingFingerprints } from './create-cadangan.ts'
@@ -13,7 +14,7 @@ import { findNewestOutcomes } from './read-outcomes.ts'
 import { recordFailure, recordOutcome } from './record-outcome.ts'
 import type { BackupPlan } from './run-cadangan.ts'
 import { DRAFT, listStored, readStoredName, type StoredFile } from './stored-files.ts'
-import { DATA_PLAN, findSurplus, KEEP_ALL_MS } from './thin-out.ts'
+import { findSurplusData, KEEP_ALL_MS } from './thin-out.ts'
 
 /** Not the lock of backups, which a slow destination must not hold up. */
 const COPY_LOCK = 5_374_176
@@ -69,7 +70,8 @@ async function copyPair(plan: BackupPlan, destinations: BackupFolders, pair: Sto
   await deleteOld(home, folders.kunci, 'kunci', (moments) =>
     moments.filter((per) => copiedAt.getTime() - Date.parse(per) > KEEP_ALL_MS),
   )
-  await deleteOld(home, folders.data, 'data', (moments) => findSurplus(moments, DATA_PLAN, copiedAt))
+  const upgraded = await withClient(plan.ownerUrl, findUpgradeMoment)
+  await deleteOld(home, folders.data, 'data', (moments) => findSurplusData(moments, copiedAt, upgraded))
   return [data, kunci]
 }
 

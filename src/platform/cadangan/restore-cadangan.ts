@@ -5,6 +5,7 @@ import { userInfo } from 'node:os'
 import { basename, join } from 'node:path'
 import type pg from 'pg'
 import { hasCitus } from '../db/cluster/cluster-nodes.ts'
+import { describeOwnRilis, refuseNewerRegister } from '../db/installation/rilis.ts'
 import { LaunchProblem } from '../db/launch-problem.ts'
 import { withClient } from '../db/prepare-database.ts'
 import { hasKeyFiles } from '../keys/key-file.ts'
@@ -98,6 +99,8 @@ export async function restoreCadangan({ data, kunci }: Pair, target: Target): Pr
       compare(data.about.jumlah, await countRows(owner, 'public'))
       compare(kunci.about.jumlah, await countRows(owner, 'keys'))
       await openSample(owner, keyDir)
+      // here, so that the place is empty again for the release that can open it
+      if (target.migrations?.length) await refuseNewerRegister(owner, describeOwnRilis(target.migrations))
     } catch (error) {
       await rm(join(keyDir, 'induk'), { force: true })
       if (!(await hasCitus(owner))) await owner.query(EMPTY)

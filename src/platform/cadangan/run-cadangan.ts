@@ -2,7 +2,9 @@ import type { KeyObject } from 'node:crypto'
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { rm } from 'node:fs/promises'
 import { isAbsolute, join, relative, resolve } from 'node:path'
+import { findUpgradeMoment } from '../db/installation/rilis.ts'
 import { LaunchProblem } from '../db/launch-problem.ts'
+import { withClient } from '../db/prepare-database.ts'
 import { systemCodeOf } from '../lib/describe-error.ts'
 import { type BackupFolders, type Cadangan, createCadangan, type Register } from './create-cadangan.ts'
 import { findSpare } from './find-spare.ts'
@@ -11,7 +13,7 @@ import { recordFailure, recordOutcome } from './record-outcome.ts'
 import { readRecipient } from './recovery-key.ts'
 import { deleteDrafts, listStored } from './stored-files.ts'
 import { takeTurn } from './take-turn.ts'
-import { DATA_PLAN, findSurplus, KEY_PLAN } from './thin-out.ts'
+import { findSurplus, findSurplusData, KEY_PLAN } from './thin-out.ts'
 
 /** An installation, and where its backups go. */
 export interface BackupPlan extends Register {
@@ -116,10 +118,12 @@ async function createWithRoom(plan: BackupPlan, recipient: KeyObject): Promise<C
 
 /** Thins the older backups out and records this one. Returns whether it shares the register's disk. */
 async function finish(plan: BackupPlan, { per, ukuran }: Pick<Cadangan, 'per' | 'ukuran'>): Promise<boolean> {
+  const [now, upgraded] = [new Date(per), await withClient(plan.ownerUrl, findUpgradeMoment)]
   for (const isi of ['data', 'kunci'] as const) {
     const files = listStored(plan.folders[isi], isi)
     const moments = files.map((file) => file.per)
-    const surplus = findSurplus(moments, isi === 'data' ? DATA_PLAN : KEY_PLAN, new Date(per))
+    const surplus =
+      isi === 'data' ? findSurplusData(moments, now, upgraded) : findSurplus(moments, KEY_PLAN, now)
     for (const file of files) if (surplus.includes(file.per)) await deleteOld(plan, file.path)
   }
   const satu_disk = Object.values(plan.folders).some((dir) => isSameDisk(dir, plan.home))

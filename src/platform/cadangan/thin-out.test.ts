@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { DATA_PLAN, findSurplus, KEY_PLAN } from './thin-out.ts'
+import { DATA_PLAN, findSurplus, findSurplusData, KEY_PLAN } from './thin-out.ts'
 
 const nights = (count: number) =>
   Array.from({ length: count }, (_, n) =>
@@ -40,4 +40,15 @@ test('backups that a wrong clock dated ahead push out none of the right ones', (
   const ahead = nights(400).map((moment) => moment.replace(/^202/, '203'))
   for (const plan of [DATA_PLAN, KEY_PLAN])
     assert.deepEqual(findSurplus([...ahead, ...nights(60)], plan, NOW), findSurplus(nights(60), plan, NOW))
+})
+
+test('the last backup before an upgrade stays for a year', () => {
+  const all = nights(400)
+  const keptFor = (night: number) => {
+    const surplus = findSurplusData(all, NOW, new Date(Date.parse(all[night] ?? '') + 60_000))
+    return findSurplusData(all, NOW, null).filter((moment) => !surplus.includes(moment))
+  }
+  assert.deepEqual(keptFor(100), [all[100]])
+  assert.deepEqual(keptFor(364), [all[364]])
+  assert.deepEqual(keptFor(365), [])
 })

@@ -34,6 +34,26 @@ export function findSurplus(moments: readonly string[], plan: Plan, now: Date): 
   return moments.filter((moment) => !kept.has(moment))
 }
 
+/** As long as the oldest monthly backup, which erasure counts on. */
+const UPGRADE_KEPT_MS = 365 * DAY_MS
+
+/** The last backup of data before the latest upgrade, which is the only way back. It stays for a year. */
+export function findUpgradeBackup(
+  moments: readonly string[],
+  upgraded: Date | null,
+  now: Date,
+): string | undefined {
+  if (upgraded === null) return undefined
+  const last = moments.toSorted().findLast((moment) => Date.parse(moment) <= upgraded.getTime())
+  return last !== undefined && now.getTime() - Date.parse(last) < UPGRADE_KEPT_MS ? last : undefined
+}
+
+/** The backups of data that can go. `upgraded`: when the latest upgrade began to serve. */
+export function findSurplusData(moments: readonly string[], now: Date, upgraded: Date | null): string[] {
+  const kept = findUpgradeBackup(moments, upgraded, now)
+  return findSurplus(moments, DATA_PLAN, now).filter((moment) => moment !== kept)
+}
+
 function newestOfEach(
   newest: readonly string[],
   spanOf: (moment: string) => string,

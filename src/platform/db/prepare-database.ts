@@ -8,6 +8,7 @@ import {
   urlInDatabase,
   urlOnNode,
 } from './cluster/cluster-nodes.ts'
+import { describeOwnRilis, refuseNewerRegister } from './installation/rilis.ts'
 import { LaunchProblem } from './launch-problem.ts'
 import { installJobs } from './jobs/install-jobs.ts'
 import { type Migration, migrate } from './schema/migrate.ts'
@@ -47,6 +48,7 @@ export async function prepareDatabase(options: PrepareOptions): Promise<RoleUrls
   const { prefix = rolePrefix(options.database) } = options
   const urls = await prepareEmpty(options)
   await withClient(urls.setara_migrasi, async (owner) => {
+    await refuseNewerRegister(owner, describeOwnRilis(options.migrations))
     await migrate(owner, options.migrations, prefix)
     await notePurpose(owner, options.purpose ?? 'nyata')
     await installJobs(owner, urls.setara_migrasi, prefix)

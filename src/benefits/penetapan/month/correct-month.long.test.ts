@@ -10,6 +10,7 @@ import { stepsAhead } from '../../../channels/citizen/case/read/steps-ahead.ts'
 import { decideKeberatan, reviewKeberatan } from '../../../oversight/keberatan/decide-keberatan.ts'
 import { submitKeberatan } from '../../../oversight/keberatan/submit-keberatan.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
+import { readOwnMigrations } from '../../../main/assembly/setara.ts'
 import { proposeAct } from '../../../core/perkara/approval/usul-store.ts'
 import { openMark } from '../../pembayaran/list/mark.ts'
 import { findWritten } from '../../pembayaran/payees/find-written.ts'
@@ -148,20 +149,15 @@ test('who has a place keeps it, the missing village gets its aid for the same mo
     submitKeberatan.take(a, [{ ...KEBERATAN, peristiwa_id: uuidFrom('ajukan'), ...words }]),
   )
   const [before, told] = [await listOf('2026-11'), await countNotices()]
-  // as version 0.9.1 named the regency: in a proposal that it has stored, and in a program's request
+  // a waiting proposal as version 0.9.1 stored it, and the migration that renames its regency
   const { kabkota_daftar: kode_kabkota, ...rest } = FIX
-  const former = { ...rest, kode_kabkota }
-  const peristiwa_id = uuidFrom('correctMonth', JSON.stringify(former))
-  const input = { ...former, peristiwa_id }
+  const input = { ...rest, kode_kabkota, peristiwa_id: uuidFrom('correctMonth', JSON.stringify(FIX)) }
   await act(regency, 'ratna', (a) => proposeAct(a, { noun: 'penetapan', tindakan: 'correctMonth', input }))
-  await correct(former)
-  await assert.rejects(correct({ ...former, dasar: 'SK lain' }), { code: 'penetapan.masih_ditulis' })
-  await assert.rejects(
-    correct({ ...former, kabkota_daftar: '0000' }),
-    { code: 'masukan.tidak_sah' },
-    'both names',
-  )
-  await correct(former)
+  const migration = readOwnMigrations().find(({ nama }) => nama === '0394-rilis')?.sql ?? ''
+  await testDb.owner.query(/^update usul_tindakan[^;]+/m.exec(migration)?.[0] ?? assert.fail())
+  await correct(FIX)
+  await assert.rejects(correct({ ...FIX, dasar: 'SK lain' }), { code: 'penetapan.masih_ditulis' })
+  await correct(FIX)
   await writeLists(regency)
   const places = await placesOf('2026-11.1')
   assert.equal(places['Siti Aminah'], 'ditinjau 2026-11', 'examined, not taken out')

@@ -34,7 +34,7 @@ test('programmes that an office wrote in the folder of version 0.9.1 move to its
       { env: { ...process.env, SETARA_DATA: data }, encoding: 'utf8' },
     )
     assert.equal(status, 1)
-    assert.match(stdout, /tidak bisa dibuka versi lama.*1\. Mencadangkan/s, 'told before anything is changed')
+    assert.match(stdout, /1\. Mencadangkan/)
     assert.match(stderr, /Versi lama tetap berjalan dan tidak ada yang hilang/)
   }
   upgrade()

@@ -13,15 +13,15 @@ import {
 } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { listStored } from '../../../platform/cadangan/stored-files.ts'
 import { LaunchProblem } from '../../../platform/db/launch-problem.ts'
-import { asTypedHere, findCommandLink, quotePath } from '../../settings/own-command.mjs'
+import { findCommandLink, quotePath } from '../../settings/own-command.mjs'
 import { IS_PACKAGE } from '../../../platform/lib/installation/package-install.ts'
 import { VERSI } from '../../../platform/lib/installation/version.ts'
 import { listPrograms, ownPrograms, SHIPPED } from '../../../core/aturan/file/own-programs.ts'
 import { healthUrlOf } from '../../settings/health-url.ts'
 import type { CommandInput } from '../command.ts'
-import { formatRollbackLimits } from './rollback-limits.ts'
-import type { Config } from '../../settings/config.ts'
+import { type Config, planCadangan } from '../../settings/config.ts'
 import { root } from '../../assembly/setara.ts'
 import { findPackagePlace, prepareVersion } from '../../install/prepare-version.ts'
 
@@ -48,12 +48,11 @@ export async function run({ config, options, arguments: [file] }: CommandInput):
     console.log(`Yang berjalan sudah versi di folder ini (${VERSI}).`)
     return 0
   }
-  const limits = asTypedHere(formatRollbackLimits(before))
-  if (limits !== '') console.log(`${limits}\nBelum siap? Tekan Ctrl+C sebelum langkah 2.`)
   moveOwnPrograms(join(before, 'program'), ownPrograms(config.data))
   const start = () => runShell(options['mulai-ulang'] ?? '')
   console.log('1. Mencadangkan ...')
   runStep('cadangkan')
+  const backup = listStored(planCadangan(config, '').folders.data, 'data').at(-1)
   console.log('2. Menyesuaikan basis data, selagi versi lama melayani ...')
   runStep('migrasi')
   console.log(`3. Beralih ke versi ${VERSI} ...`)
@@ -62,13 +61,13 @@ export async function run({ config, options, arguments: [file] }: CommandInput):
   if (await isServing(config, VERSI)) {
     redirectCommand(link, before)
     console.log(`Selesai: situs berjalan dengan versi ${VERSI}. Versi lama masih ada di ${before}.`)
+    if (backup) console.log(`Catat cadangan ini, satu-satunya jalan kembali ke versi lama: ${backup.path}`)
     console.log(`Yang berubah: ${join(link, 'CHANGELOG.md')}`)
     return 0
   }
   pointTo(link, before)
   start()
   const isBack = await isServing(config)
-  if (limits !== '') console.log(limits)
   throw new LaunchProblem(
     `Versi ${VERSI} tidak mau melayani, jadi dikembalikan ke versi lama${isBack ? ', yang melayani lagi' : ''}. Tidak ada data yang hilang.`,
     isBack
@@ -90,7 +89,7 @@ function requireNamedRegister({ data }: Config): void {
 
 /**
  * Up to version 0.9.1, an office put the programmes that it wrote itself beside those that come with the version. After a
- * way back to such a version, the later one of two texts counts.
+ * failed upgrade they may have been changed there, so the later one of two texts counts.
  */
 function moveOwnPrograms(from: string, to: string): void {
   const shipped = listPrograms(SHIPPED)

@@ -13,6 +13,7 @@ import { startWorker } from '../../worker/worker.ts'
 import { tellReady } from './start-messages.ts'
 import { distrustDerived } from '../../worker/distrust-derived.ts'
 import { isMigratedInFuture } from '../../../platform/db/schema/applied.ts'
+import { startHealthyHour } from '../../server/count-healthy-hour.ts'
 import { saveMemory } from '../../server/save-memory.ts'
 
 export async function run({ config, switches }: CommandInput): Promise<void> {
@@ -28,6 +29,7 @@ export async function run({ config, switches }: CommandInput): Promise<void> {
     }
     if (setara.kode_desa) saveMemory()
     await distrustDerived(setara)
+    await startHealthyHour(setara)
     const address = await listen(setara, app)
     await exitOnFailure(setara, async () => {
       const sms = startSms(setara, publik)

@@ -3011,6 +3011,13 @@ export const COLUMNS = {
     kode_kabkota: 'text',
     versi: 'smallint',
   },
+  rilis: {
+    versi: 'text',
+    migrasi: 'text',
+    mulai: 'timestamp with time zone',
+    menit_sehat: 'integer',
+    dihitung: 'timestamp with time zone',
+  },
   ringkas_basi: {
     basi_id: 'uuid',
     tentang: 'uuid[]',

@@ -6,6 +6,7 @@ export const TABLES_BY_OWNER: Readonly<Record<string, readonly string[]>> = {
     'migrasi',
     'pesan_terkirim',
     'pihak_luar',
+    'rilis',
     'ringkas_basi',
     'sambungan',
   ],

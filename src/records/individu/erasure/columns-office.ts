@@ -23,6 +23,7 @@ const NOBODY: Readonly<Record<string, string>> = {
   migrasi: 'nama sidik',
   installation: 'pengelola kontak',
   cadangan: 'galat',
+  rilis: 'versi migrasi',
   sambungan: 'galat galat_terakhir',
   gangguan: 'nama',
   nomor_penguji: 'pengirim_bi',
