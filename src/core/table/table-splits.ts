@@ -81,10 +81,12 @@ export function askSplits(
   const few = keepFew(unknown)
   const doubted = keepFew(all.filter(({ column }) => door.isPage && door.isDoubted(column)))
   return all.flatMap((one): Question[] => {
-    const { column, parameter, parts, refused } = one
+    const { column, parameter, refused } = one
     const said = answers[parameter]
+    // an answer counts also for a column whose values would raise no question
+    const parts = one.parts.length > 0 ? one.parts : listNamedValues(column, said)
     const isDoubted = doubted.includes(one)
-    const isAnswered = said === BY_VALUE || (said !== undefined && parts.length > 0)
+    const isAnswered = said !== undefined && (parts.length > 0 || needsQuestion(column, said))
     if (!(isDoubted || isAnswered || unknown.includes(one) || refused.length > 0)) return []
     const plain = refused.filter(({ text }) => PLAIN_REFUSAL.test(looseKey(text)))
     const isPlain = door.grants && isPart(plain, column) && isAboutList(column)
@@ -103,6 +105,21 @@ export function askSplits(
     }
     return said === BY_VALUE ? [question, ...askValues(column, door)] : [question]
   })
+}
+
+/** The values that an answer such as `tanpa.<hash>` names. */
+function listNamedValues(column: SeenColumn, said = ''): Word[] {
+  const [, ...hashes] = said.split('.')
+  return hashes.length === 0 ? [] : listValues(column).filter(({ text }) => hashes.includes(hashWord(text)))
+}
+
+/** For an answer that names no counted value. Leaving out a value that the file surely lacks changes nothing. */
+function needsQuestion(column: SeenColumn, said: string): boolean {
+  return said === BY_VALUE || said.startsWith('hanya.') || (said.startsWith('tanpa.') && hasUncounted(column))
+}
+
+function hasUncounted(column: SeenColumn): boolean {
+  return column.isSample || sumRows(listValues(column)) < column.rows
 }
 
 /** Whether a column only describes people, like "Desa Asal". One with ticks or refusals, like "Desa Menyetujui", may be a verdict. */
@@ -164,8 +181,9 @@ function askValues(column: ChosenColumn, { meanings = [] }: Splitting): Question
     const kata = quoteWords(same.slice(0, 1), 1, LONGEST_REMARK)
     return ask(hash, say('tabel.saring.isi', { judul, kata, jumlah: sumRows(same) }))
   })
-  const hasMore = column.isSample || sumRows(values) < column.rows
-  return hasMore ? [...questions, ask(OTHER_VALUES, say('tabel.saring.isi_lain', { judul }))] : questions
+  return hasUncounted(column)
+    ? [...questions, ask(OTHER_VALUES, say('tabel.saring.isi_lain', { judul }))]
+    : questions
 }
 
 function offerParts(column: SeenColumn, how: 'tanpa' | 'hanya', parts: readonly Word[]): TableChoice {
