@@ -1,4 +1,4 @@
-import { detectEncoding, type FileRecord, readCsv } from '../../platform/lib/formats/csv/csv-file.ts'
+import { type FileRecord, readCsv } from '../../platform/lib/formats/csv/csv-file.ts'
 import { CsvFault } from '../../platform/lib/formats/csv/csv-splitter.ts'
 import { isBlankRecord, findHead } from '../../platform/lib/formats/table/table-head.ts'
 import { type Ciri, type Question, QUESTIONS, READ_CIRI } from './ciri.ts'
@@ -90,7 +90,7 @@ function countKnown(cells: readonly string[]): number {
 /** The records that are not blank. */
 async function readRecords(path: string): Promise<FileRecord[]> {
   try {
-    const batches = await Array.fromAsync(readCsv(path, await detectEncoding(path), countKnown))
+    const batches = await Array.fromAsync(readCsv(path, countKnown))
     return batches.flat().filter((record) => !isBlankRecord(record))
   } catch (error) {
     if (!(error instanceof CsvFault)) throw error

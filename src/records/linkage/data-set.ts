@@ -2,7 +2,7 @@ import { createReadStream, readFileSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
 import { createGunzip } from 'node:zlib'
 import { parquetReadObjects } from 'hyparquet'
-import { detectEncoding } from '../../platform/lib/formats/csv/csv-file.ts'
+import { type FileSource, readText } from '../../platform/lib/formats/csv/csv-file.ts'
 import { CsvSplitter } from '../../platform/lib/formats/csv/csv-splitter.ts'
 import { JENIS, type Jenis, type Column } from './columns/field-kinds.ts'
 
@@ -78,7 +78,7 @@ function cellText(cell: unknown): string {
 async function* readTable(path: string, wanted: readonly string[]): AsyncGenerator<string[][]> {
   let splitter: CsvSplitter | undefined
   let at: number[] = []
-  for await (const text of closeUp(readText(path))) {
+  for await (const text of closeUp(readText(unzipped(path)))) {
     splitter ??= new CsvSplitter(delimiterOf(text, wanted))
     let rows = splitter.push(text)
     const [header] = rows
@@ -107,7 +107,7 @@ function pick(rows: readonly string[][], at: readonly number[]): string[][] {
 }
 
 function findColumns(header: readonly string[], wanted: readonly string[], path: string): number[] {
-  const names = header.map((name) => name.replace(/^\uFEFF/, '').trim())
+  const names = header.map((name) => name.trim())
   return wanted.map((name) => {
     const at = names.indexOf(name)
     if (at < 0) throw new SetFault(`no column ${name} in ${path}`)
@@ -118,16 +118,11 @@ function findColumns(header: readonly string[], wanted: readonly string[], path:
 function delimiterOf(text: string, wanted: readonly string[]): string {
   const line = text.slice(0, text.indexOf('\n') + 1)
   const score = (delimiter: string) =>
-    line.split(delimiter).filter((name) => wanted.includes(name.replace(/[\uFEFF"]/g, '').trim())).length
+    line.split(delimiter).filter((name) => wanted.includes(name.replaceAll('"', '').trim())).length
   return [',', ';', '\t'].toSorted((a, b) => score(b) - score(a))[0] ?? ','
 }
 
-async function* readText(path: string): AsyncGenerator<string> {
-  const zipped = path.endsWith('.gz')
-  const decoder = new TextDecoder(zipped ? 'utf-8' : await detectEncoding(path))
-  const source = createReadStream(path, { highWaterMark: 1 << 18 })
-  for await (const chunk of zipped ? source.pipe(createGunzip({ chunkSize: 1 << 18 })) : source) {
-    const text = decoder.decode(chunk as Buffer, { stream: true })
-    if (text !== '') yield text
-  }
+function unzipped(path: string): FileSource {
+  if (!path.endsWith('.gz')) return path
+  return () => createReadStream(path, { highWaterMark: 1 << 18 }).pipe(createGunzip({ chunkSize: 1 << 18 }))
 }

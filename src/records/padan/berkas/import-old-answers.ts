@@ -10,7 +10,7 @@ import { readCodeCell } from '../../../platform/lib/formats/table/cell-values.ts
 import { explainFault } from '../../../platform/lib/formats/table/table-fault.ts'
 import { findHead, type Head, isBlankRecord } from '../../../platform/lib/formats/table/table-head.ts'
 import { CsvFault } from '../../../platform/lib/formats/csv/csv-splitter.ts'
-import { detectEncoding, type FileRecord, readCsv } from '../../../platform/lib/formats/csv/csv-file.ts'
+import { type FileRecord, readCsv } from '../../../platform/lib/formats/csv/csv-file.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { readCell } from '../../../core/penduduk/cells/cell.ts'
 import { findByNikBulk } from '../../../core/penduduk/nik-store.ts'
@@ -64,7 +64,7 @@ export async function importOldAnswers(
     }
   }
   try {
-    for await (const records of readCsv(path, await detectEncoding(path), countKnown)) {
+    for await (const records of readCsv(path, countKnown)) {
       if (records.length === 0) continue
       head ??= headAt(records, findHead(records, nameOf, 1)?.baris ?? 1, nameOf)
       const names: readonly string[] = head.names

@@ -3,7 +3,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after, test } from 'node:test'
-import { detectEncoding, readCsv } from './csv-file.ts'
+import { readCsv } from './csv-file.ts'
 
 const dir = await mkdtemp(join(tmpdir(), 'setara-csv-'))
 after(() => rm(dir, { recursive: true }))
@@ -14,7 +14,7 @@ async function read(bytes: Buffer | string): Promise<[number, ...string[]][]> {
   const path = join(dir, 'a.csv')
   await writeFile(path, bytes)
   const out: [number, ...string[]][] = []
-  for await (const batch of readCsv(path, await detectEncoding(path), known))
+  for await (const batch of readCsv(path, known))
     for (const { baris, cells } of batch) out.push([baris, ...cells])
   return out
 }
@@ -38,6 +38,7 @@ test('detects UTF-8 with and without a byte order mark, UTF-16 with one, otherwi
   assert.deepEqual((await read(text))[1], expected)
   assert.deepEqual((await read(`\ufeff${text}`))[1], expected)
   assert.deepEqual((await read(Buffer.from(`\ufeff${text}`, 'utf16le')))[1], expected)
+  assert.deepEqual((await read(Buffer.from(`\ufeff${text}`, 'utf16le').swap16()))[1], expected)
   assert.deepEqual((await read(Buffer.from('nik,nama\n1,Ma\x92ruf \xe9\n', 'latin1')))[1], expected)
 })
 
@@ -49,12 +50,13 @@ test('a character that is split over two chunks is read as one character', async
   }
 })
 
-test('one bad byte at the end makes the whole file Windows-1252', async () => {
-  const rows = await read(
-    Buffer.concat([Buffer.from(`nik,nama\n${'1,é\n'.repeat(100_000)}`), Buffer.from([0xe9])]),
-  )
-  assert.equal(rows[1]?.[2], 'Ã©')
-  assert.deepEqual(rows.at(-1), [100_002, 'é'])
+test('one sign of Windows-1252 is enough, among numbers, at the very end or before an end-of-file mark', async () => {
+  const signs = { '\xa0': '\u00a0', '\x96': '–', '\xb1 36 m\xb2': '± 36 m²', 'Sumi\xe9': 'Sumié', '\xf1\x1a': 'ñ\x1a' }
+  for (const [bytes, text] of Object.entries(signs))
+    for (const before of [0, 30_000]) {
+      const rows = await read(Buffer.from(`nik\n${'3302161104609001\n'.repeat(before)}1${bytes}`, 'latin1'))
+      assert.equal(rows.at(-1)?.[1], `1${text}`)
+    }
 })
 
 test('an empty line counts as a row, a quoted line break does not', async () => {

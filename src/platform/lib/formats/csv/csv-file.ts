@@ -1,4 +1,4 @@
-import { isAscii, isUtf8 } from 'node:buffer'
+import { isAscii } from 'node:buffer'
 import { createReadStream } from 'node:fs'
 import { checkLimit, LIMITS, LimitProblem } from '../../limits.ts'
 import { CsvFault, CsvSplitter } from './csv-splitter.ts'
@@ -31,11 +31,6 @@ export interface FileRecord {
 /** A file path, or a function that reads the bytes from the beginning each time it is called. */
 export type FileSource = string | (() => AsyncIterable<Buffer>)
 
-export type TextEncoding = 'utf-8' | 'windows-1252' | 'utf-16le' | 'utf-16be'
-
-/** An encoding, or how to detect it once a byte is not ASCII. Detecting reads the whole file, and a page needs only its start. */
-type LazyEncoding = TextEncoding | (() => Promise<TextEncoding>)
-
 const CHUNK_BYTES = 256 * 1024
 const DELIMITERS = [',', ';', '\t', '|'] as const
 /** So many records show the delimiter: titles may stand above the names of the columns. */
@@ -48,28 +43,8 @@ const CR_LINE = /^[^\r\n]*\r[^\r\n]/
 /** No text has this character; a disk or a network that failed leaves it. */
 const HOLE = '\0'
 const NOT_BLANK = /[^\s,;|]/
-const HIGH_CONTROLS = /[\x80-\x9f]/g
-/** The characters that Windows-1252 has where Latin-1 has control characters. */
-const WINDOWS_1252 = '€\x81‚ƒ„…†‡ˆ‰Š‹Œ\x8dŽ\x8f\x90‘’“”•–—˜™š›œ\x9džŸ'
-
-/**
- * Detects UTF-8 with or without a byte order mark, UTF-16 with one, otherwise Windows-1252 (KODE.md "Reading the
- * file").
- */
-export async function detectEncoding(source: FileSource): Promise<TextEncoding> {
-  let rest: Buffer = Buffer.alloc(0)
-  let isFirst = true
-  for await (const chunk of readChunks(source)) {
-    if (isFirst && chunk[0] === 0xff && chunk[1] === 0xfe) return 'utf-16le'
-    if (isFirst && chunk[0] === 0xfe && chunk[1] === 0xff) return 'utf-16be'
-    isFirst = false
-    const bytes = rest.length > 0 ? Buffer.concat([rest, chunk]) : chunk
-    const end = completeLength(bytes)
-    if (!isUtf8(bytes.subarray(0, end))) return 'windows-1252'
-    rest = Buffer.from(bytes.subarray(end))
-  }
-  return rest.length === 0 ? 'utf-8' : 'windows-1252'
-}
+/** What spreadsheets and editors write here. Among all encodings, a few accents would pass for Japanese or Turkish. */
+const ENCODINGS = ['utf-8', 'utf-16-le', 'utf-16-be', 'windows-1252']
 
 /**
  * Reads a CSV file in batches; memory use does not grow with the file. The delimiter is the comma, semicolon, tab
@@ -79,7 +54,6 @@ export async function detectEncoding(source: FileSource): Promise<TextEncoding> 
  */
 export async function* readCsv(
   source: FileSource,
-  encoding: LazyEncoding,
   countKnown: (cells: readonly string[]) => number,
 ): AsyncGenerator<FileRecord[]> {
   let splitter: CsvSplitter | undefined
@@ -91,7 +65,7 @@ export async function* readCsv(
     width = rows.at(-1)?.length ?? width
     return records
   }
-  for await (const decoded of readText(source, encoding)) {
+  for await (const decoded of readText(source)) {
     if (!splitter) hasCrLines = CR_LINE.test(decoded)
     const piece = hasCrLines ? decoded.replaceAll('\r', '\n') : decoded
     let text = piece
@@ -156,53 +130,34 @@ function usualWidth(records: readonly string[][]): number {
   return rows.toSorted(([, one], [, other]) => other.length - one.length)[0]?.[0] ?? 0
 }
 
-/** The text of a file in pieces, without the byte order mark. */
-export async function* readText(source: FileSource, encoding: LazyEncoding): AsyncGenerator<string> {
-  let detect = typeof encoding === 'string' ? null : encoding
-  let decoder = decoderOf(typeof encoding === 'string' ? encoding : 'utf-8')
-  let isFirst = true
-  for await (const chunk of readChunks(source)) {
-    const bytes = isFirst && hasUtf8Mark(chunk) ? chunk.subarray(3) : chunk
-    isFirst = false
-    if (detect && !isAscii(bytes)) {
-      const detected = await detect()
-      if (detected !== 'utf-8') decoder = decoderOf(detected)
-      detect = null
+/** The text of a file in pieces, without the byte order mark. The first piece that is not ASCII shows its encoding. */
+export async function* readText(source: FileSource): AsyncGenerator<string> {
+  let decoder: InstanceType<typeof TextDecoder> | undefined
+  for await (const bytes of joinCut(readChunks(source))) {
+    if (!decoder && !isAscii(bytes)) {
+      const { chardet } = await import('jschardet')
+      const { encoding } = chardet.detect(bytes, { includeEncodings: ENCODINGS, maxBytes: bytes.length })
+      // it names no encoding for bytes with control characters, which the caller judges
+      decoder = new TextDecoder(encoding?.replace('16-', '16') ?? 'windows-1252')
     }
-    // until another byte comes, the text is ASCII and needs no decoder
-    if (detect) yield bytes.toString('latin1')
-    else yield decoder ? decoder.decode(bytes, { stream: true }) : decodeWindows1252(bytes)
+    yield decoder ? decoder.decode(bytes, { stream: true }) : bytes.toString('latin1')
   }
   const last = decoder?.decode() ?? ''
   if (last !== '') yield last
 }
 
-function decoderOf(encoding: TextEncoding): InstanceType<typeof TextDecoder> | undefined {
-  return encoding === 'windows-1252' ? undefined : new TextDecoder(encoding)
-}
-
-function hasUtf8Mark(bytes: Buffer): boolean {
-  return bytes[0] === 0xef && bytes[1] === 0xbb && bytes[2] === 0xbf
-}
-
-function decodeWindows1252(bytes: Buffer): string {
-  const text = bytes.toString('latin1')
-  return text.replace(HIGH_CONTROLS, (char) => WINDOWS_1252[char.charCodeAt(0) - 0x80] ?? char)
+/** Joins a chunk that may end within a character to the next one. */
+async function* joinCut(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
+  let held: Buffer | null = null
+  for await (const chunk of chunks) {
+    const bytes: Buffer = held ? Buffer.concat([held, chunk]) : chunk
+    held = held || isAscii(chunk.subarray(-1)) ? null : chunk
+    if (!held) yield bytes
+  }
+  if (held) yield held
 }
 
 /** The bytes of a file from the beginning. */
 export function readChunks(source: FileSource): AsyncIterable<Buffer> {
   return typeof source === 'string' ? createReadStream(source, { highWaterMark: CHUNK_BYTES }) : source()
-}
-
-/** How many of these bytes form complete UTF-8 characters: a chunk may end in the middle of one. */
-function completeLength(bytes: Buffer): number {
-  for (let back = 1; back <= 3 && back <= bytes.length; back += 1) {
-    const byte = bytes[bytes.length - back] ?? 0
-    if (byte < 0x80) break
-    if (byte < 0xc0) continue
-    const length = byte >= 0xf0 ? 4 : byte >= 0xe0 ? 3 : 2
-    return length > back ? bytes.length - back : bytes.length
-  }
-  return bytes.length
 }

@@ -1,12 +1,5 @@
 import { checkLimit } from '../../limits.ts'
-import {
-  detectEncoding,
-  type FileSource,
-  readChunks,
-  readCsv,
-  readText,
-  type TextEncoding,
-} from '../csv/csv-file.ts'
+import { type FileSource, readChunks, readCsv, readText } from '../csv/csv-file.ts'
 import { openRowsFile, ROWS_START } from './rows-file.ts'
 import { FormatFault } from './table-fault.ts'
 import type { TableSheet } from './table-sheet.ts'
@@ -61,8 +54,6 @@ export async function openTableFile(
   if (start.startsWith(COMPOUND)) return openOldExcel(source)
   const other = OTHER_FORMATS.find(([pattern]) => pattern.test(start))
   if (other) throw new FormatFault('bukan_tabel', other[1])
-  let detected: Promise<TextEncoding> | undefined
-  const encoding = (): Promise<TextEncoding> => (detected ??= detectEncoding(source))
   // without a byte order mark, and without the zeros of UTF-16
   const text = start.replace(/^(\xef\xbb\xbf|\xff\xfe|\xfe\xff)|\0/g, '')
   if (/^\s*<[!?a-z]/i.test(text)) {
@@ -71,12 +62,12 @@ export async function openTableFile(
       const { readHtmlTables } = await import('./html-table.ts')
       return {
         format: 'html',
-        sheets: await readHtmlTables(readText(withinLimit(source), encoding), isTablesOnly),
+        sheets: await readHtmlTables(readText(withinLimit(source)), isTablesOnly),
       }
     }
     if (/^\s*<\?xml/.test(text)) throw new FormatFault('bukan_tabel', 'teks XML')
   }
-  const read = () => readCsv(source, encoding, countKnown)
+  const read = () => readCsv(source, countKnown)
   return { format: 'csv', sheets: [{ nama: '', isHidden: false, hiddenColumns: [], read }] }
 }
 
