@@ -5,7 +5,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { Readable } from 'node:stream'
-import { after, test } from 'node:test'
+import { after, test, type TestContext } from 'node:test'
 import { fileURLToPath } from 'node:url'
 import { createTestDatabase } from '../../../test/support/database.ts'
 import { runAct } from '../../platform/audit/act.ts'
@@ -247,6 +247,48 @@ test('while a large file is checked, its import says how many rows were read', a
     seen.some((jumlah) => jumlah >= 10_000),
     seen.join(),
   )
+})
+
+/** Runs `body` in the transaction that stores each new person, until the test ends. */
+async function onNewPerson(t: TestContext, body: string): Promise<void> {
+  await rows(`create function beside() returns trigger language plpgsql security definer set search_path = public
+      as $$ begin ${body} return new; end $$;
+    create trigger beside before insert on individu for each row execute function beside()`)
+  t.after(() => rows('drop function beside cascade'))
+}
+
+test('a batch that needs a lock of the next one, which waits for its turn, does not hang', async (t) => {
+  await rows('create sequence meetings')
+  await onNewPerson(
+    t,
+    `if new.nama_lengkap = 'Awal' and nextval('meetings') = 1 then
+      while not exists (select from pg_locks where locktype = 'advisory' and (classid, objid) = (0, 42)
+        and database = (select oid from pg_database where datname = current_database()))
+      loop perform pg_sleep(0.01); end loop;
+    end if;
+    perform pg_advisory_xact_lock(42);`,
+  )
+  const person = (nama: string, card: string) => ALI.replace('Ali', nama).replace('100001', card)
+  const elsewhere = ALI.replace('3204092005', '3201011003').repeat(2_000)
+  const impor = await importText(rina, HEADER + person('Awal', '100771') + elsewhere + person('Zainal', '100772'))
+  assert.deepEqual([impor.tahap, impor.kursor, impor.jumlah_tersimpan], ['selesai', 2_003, 2])
+  assert.equal(await countOf(`individu where nama_lengkap in ('Awal', 'Zainal')`), 2)
+})
+
+test('an import that waits too long for a lock says so, and goes on by itself', async (t) => {
+  await onNewPerson(
+    t,
+    `if current_setting('lock_timeout') <> '0'
+      and exists (select from impor where nama_berkas = 'tertahan.csv' and macet_di is null)
+    then raise lock_not_available; end if;`,
+  )
+  const chunks = Readable.from([Buffer.from(HEADER + ALI.replace('Ali', 'Sabar').replace('100001', '100773'))])
+  const told: string[] = []
+  const impor = await runImpor(deps, rina, { chunks, nama_berkas: 'tertahan.csv' }, (kursor, _, isStalled) =>
+    told.push(`${isStalled ? 'stalled' : 'stored'} ${kursor}`),
+  )
+  assert.deepEqual(told, ['stalled 0', 'stored 2'])
+  assert.deepEqual([impor.tahap, impor.jumlah_tersimpan], ['selesai', 1])
 })
 
 test('killed in the middle and started again: nothing is lost or stored twice', async () => {

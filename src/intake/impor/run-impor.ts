@@ -75,8 +75,8 @@ export interface ImporInput {
   mengganti?: { mengganti_id: string; mengganti_baris: number }
 }
 
-/** Called with the progress of storing. */
-export type Progress = (kursor: number, jumlah: number) => void
+/** Called with the progress of storing. `isStalled`: it has waited long for a lock, and tries again. */
+export type Progress = (kursor: number, jumlah: number, isStalled?: boolean) => void
 
 /** Officers who may bring an existing register in. */
 export const REGISTER_ROLES: readonly string[] = ['admin_kabkota', 'pusdatin']

@@ -1,3 +1,5 @@
+import { sql } from 'kysely'
+import { enterLayer } from '../../platform/db/session.ts'
 import type { FileSource } from '../../platform/lib/formats/csv/csv-file.ts'
 import { BIT, NOT_STORED } from './read/values/codes.ts'
 import { findEarlier, pairRows } from './mend/find-earlier.ts'
@@ -11,6 +13,7 @@ import {
   getImpor,
   type Impor,
   lockImpor,
+  markStuck,
   moveCursor,
   type Stored,
 } from './store/impor-store.ts'
@@ -31,10 +34,13 @@ import type { Act } from '../../platform/audit/act.ts'
 
 const LANES = 2
 const TRIES = 5
-/** Errors when another process stores the same import: an existing row, a deadlock, a serialization failure. */
-const CONTENDED = new Set(['23505', '40P01', '40001'])
+/** A batch that waits so long for a lock gives up its own, and the import says that it is stalled. */
+const LOCK_WAIT = '60s'
+const LOCK_TIMEOUT = '55P03'
+/** Errors when another process needs the same rows: an existing row, a deadlock, a serialization failure, a long wait. */
+const CONTENDED = new Set(['23505', '40P01', '40001', LOCK_TIMEOUT])
 
-/** Another process has moved the cursor, so this batch does not start there any more. */
+/** The batch does not start at the cursor: another process has moved it, or the batch before was rolled back. */
 class CursorMoved extends Error {}
 
 /** What becomes of a file's records. */
@@ -44,6 +50,9 @@ const STORES = { usulan: storeBatch, register: storePeople, desil: storeDesil } 
  * Second pass: stores the records after the cursor in batches. Each batch stores its records and moves the cursor in
  * one transaction. Batches run in parallel and commit in order. Rows that share a person or a family with a running
  * batch wait for it.
+ *
+ * Within a transaction a batch waits only in PostgreSQL, which breaks a circle of locks by rolling one member back.
+ * A batch that has lost its turn waits for the earlier one with no transaction open, and runs again.
  *
  * Two processes with the same import are safe: the slower one continues after the faster one.
  */
@@ -61,6 +70,7 @@ export async function storeRecords(
     } catch (error) {
       if (tries === 1 || !isContended(error)) throw error
       const now = await run.act((act) => getImpor(act, impor.impor_id))
+      if (codeOf(error) === LOCK_TIMEOUT) await tellStalled(run, now, onProgress)
       // beside a second importer of the same people there are many collisions, and each round gets further
       tries = now.kursor > from.kursor ? TRIES : tries - 1
       from = now
@@ -68,8 +78,31 @@ export async function storeRecords(
 }
 
 function isContended(error: unknown): boolean {
-  if (error instanceof CursorMoved) return true
-  return error instanceof Error && 'code' in error && CONTENDED.has(String(error.code))
+  return error instanceof CursorMoved || CONTENDED.has(codeOf(error))
+}
+
+function codeOf(error: unknown): string {
+  return error instanceof Error && 'code' in error ? String(error.code) : ''
+}
+
+async function tellStalled(run: ImporRun, impor: Impor, onProgress: Progress): Promise<void> {
+  onProgress(impor.kursor, impor.jumlah, true)
+  // the lock may be on the import's own row
+  await run
+    .act(async (act) => {
+      await limitWaits(act)
+      await markStuck(act, impor)
+    })
+    .catch(() => {})
+}
+
+function limitWaits({ tx }: Act): Promise<void> {
+  return enterLayer(tx, { values: { lock_timeout: LOCK_WAIT } })
+}
+
+/** A batch holds the lock of its last row until its transaction ends. The next batch waits by asking for it. */
+async function lockRow({ tx }: Act, { impor_id }: Impor, baris: number): Promise<void> {
+  await sql`select pg_advisory_xact_lock(hashtextextended(${`impor ${impor_id} ${baris}`}, 0))`.execute(tx)
 }
 
 async function storeAfter(
@@ -91,7 +124,9 @@ async function storeAfter(
     kursor = last
     const written = list.map(({ read }) => read)
     await lanes.add(new Set(list.flatMap(keysOf)), async ({ before, isTaken }) => {
-      await run.act(async (act) => {
+      const storeOne = async (act: Act): Promise<void> => {
+        await limitWaits(act)
+        await lockRow(act, impor, last)
         const masks = await findMasks(act, impor, first + 1, last)
         reset(list, written, masks)
         const file = { impor, ...columns }
@@ -109,10 +144,10 @@ async function storeAfter(
         const { free, taken: waiting } = splitTaken(due, keysOf, isTaken)
         const stored = await deferJobs(act.tx, async () => {
           const counts = await store(act, await named(act, free, impor), context)
-          await before
+          await lockRow(act, impor, first)
           return counts
         })
-        if (lanes.hasFailed || (await lockImpor(act, impor)).kursor !== first) throw new CursorMoved()
+        if ((await lockImpor(act, impor)).kursor !== first) throw new CursorMoved()
         // Only now are the records of earlier batches visible.
         const rest = await store(act, await named(act, waiting, impor), context)
         const paired = new Set(context.earlier.values())
@@ -122,6 +157,12 @@ async function storeAfter(
         await noteGone(act, withFacts(list.filter(isGone), file), context)
         await noteReplaced(act, list, file)
         await moveCursor(act, impor, last, addUp(stored, rest))
+      }
+      await run.act(storeOne).catch(async (error: unknown) => {
+        if (!isContended(error) || !before) throw error
+        await before
+        if (lanes.hasFailed) throw error
+        await run.act(storeOne)
       })
       onProgress(last, impor.jumlah)
     })

@@ -7,10 +7,10 @@ interface InFlight {
 /** What a batch gets when it starts. */
 export interface Turn {
   /**
-   * Resolves when the previous batch is finished. Wait for it before anything that must come later, and before the
-   * commit.
+   * Resolves when the previous batch is finished; missing if none is running. Never wait for it in a transaction: the
+   * database can't see that wait, and that batch may need the transaction's locks.
    */
-  before: Promise<void>
+  before: Promise<void> | undefined
   /** Does a batch that is still running use this key? */
   isTaken(key: string): boolean
 }
@@ -34,7 +34,7 @@ export class Lanes {
     this.#throwFailure()
     const others = [...this.#inFlight]
     const turn: Turn = {
-      before: others.at(-1)?.done ?? Promise.resolve(),
+      before: others.at(-1)?.done,
       isTaken: (key) => others.some((other) => other.keys.has(key)),
     }
     const done = work(turn).catch((error: unknown) => {

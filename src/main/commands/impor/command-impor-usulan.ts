@@ -126,7 +126,13 @@ async function checkResultPath(hasil: string): Promise<void> {
 
 let shown = false
 
-function showProgress(kursor: number, jumlah: number): void {
+function showProgress(kursor: number, jumlah: number, isStalled = false): void {
+  if (isStalled) {
+    endProgress()
+    console.error(
+      `Impor tertahan sesudah baris ${formatAngka('id', kursor)}: datanya sedang dipakai pekerjaan lain. Dicoba lagi dari sana.`,
+    )
+  }
   if (!process.stderr.isTTY) return
   shown = true
   process.stderr.write(`\r${formatAngka('id', kursor)} dari ${formatAngka('id', jumlah)} baris`)
