@@ -449,6 +449,36 @@ test('names: a replacement is not added while the replaced person has a place', 
   assert.match(page.words, /Painten.{1,20}Tidak ditambahkan: orang yang digantikannya/)
 })
 
+test('OpenSID’s temporary number is none: a list of names finds him by his card, and a row without another says why', async () => {
+  const [one, two, three] = [await family('Tarwidi'), await family('Mujirin'), await family('Supangat')]
+  const anggaran_id = randomUUID()
+  await sendOffice(regency, 'rina', createAnggaran, { ...termsOf(2027), peristiwa_id: anggaran_id })
+  const tabel = csv(
+    'No KK,NIK,Nama',
+    `${one.no_kk},0${DESA}00001,Tarwidi`,
+    `${two.no_kk},0,Mujirin`,
+    `0${DESA}00001,${three.nik},Supangat`,
+    `0${DESA}00002,'0${DESA}00002,Sawinah`,
+  )
+  const url = `/petugas/anggaran/uploadPenerima?anggaran_id=${anggaran_id}`
+  const page = await sendTable(app, 'rina', url, { anggaran_id, tabel })
+  assert.match(page.words, /1 baris keliru.*nomor sementara dari OpenSID/)
+  await page.confirm()
+  assert.deepEqual(
+    new Set(await valuesOf('select individu_id from anggaran_nama where anggaran_id = $1', anggaran_id)),
+    new Set([one.individu_id, two.individu_id, three.individu_id]),
+  )
+  const report = csv(
+    'nik,program,periode,keadaan,tanggal,jumlah',
+    `0${DESA}00001,BPNT,2026-11,dibayar,2026-11-05,200000`,
+  )
+  const sent = { peristiwa_id: randomUUID(), berkas_pembayaran: await store(report) }
+  assert.match(
+    (await ask('agus', 'POST', '/api/v1/pembayaran/recordPembayaran', sent)).body,
+    /1[.]nik.:.galat.nomor_sementara/,
+  )
+})
+
 test('deciles: only the chosen card is ranked, and not under the replaced family’s name', async () => {
   const [first, second, misnamed] = [await family('Jumadi'), await family('Ngatini'), await family('Sukarni')]
   await call(['agus'], 'desil/recordDesil', {

@@ -157,7 +157,7 @@ async function openNames(act: Act, sent: Answered & { tabel: string }): Promise<
 
 async function readNames(act: Act, sent: Answered & { tabel: string }): Promise<ReadTable<Column>> {
   return readRows(await openNames(act, sent), TABLE, {
-    kinds: { nik: 'code', no_kk: 'code', jumlah: 'number', nomor_rekening: 'account' },
+    kinds: { nik: 'identity', no_kk: 'identity', jumlah: 'number', nomor_rekening: 'account' },
     skips: 'onRequest',
     check({ nik, no_kk, jumlah, nama_bank, nomor_rekening }, fault) {
       if (!/^\d{16}$/.test(nik || no_kk) && !isMasked(nik))

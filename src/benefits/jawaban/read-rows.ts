@@ -1,5 +1,5 @@
 import type { FieldFault } from '../../platform/lib/fields/field-fault.ts'
-import { hasLostDigits, readCodeCell } from '../../platform/lib/formats/table/cell-values.ts'
+import { hasLostDigits, readIdentityCell } from '../../platform/lib/formats/table/cell-values.ts'
 import type { FileRecord } from '../../platform/lib/formats/csv/csv-file.ts'
 import { tellAccount } from '../../platform/lib/formats/table/table-account.ts'
 import { type Head, HEAD_WITHIN, placesOf } from '../../platform/lib/formats/table/table-head.ts'
@@ -185,7 +185,7 @@ function readerOf(
     const { baris, cells, isCut } = record
     const textOf = (column: Column): string => readOptionalCell(cells[head.names.indexOf(column)])
     const lost = [nikAt, cardAt].filter((at) => hasLostDigits(record, at))
-    const numberAt = (at: number) => (lost.includes(at) ? '' : readCodeCell(readOptionalCell(cells[at])))
+    const numberAt = (at: number) => (lost.includes(at) ? '' : readIdentityCell(readOptionalCell(cells[at])))
     const [nik, no_kk] = [numberAt(nikAt), numberAt(cardAt)]
     const hasNumber = lost.length > 0 || LONG_NUMBER.test(nik) || LONG_NUMBER.test(no_kk)
     const nama_lengkap = textOf('nama_lengkap')

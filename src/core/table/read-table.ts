@@ -115,7 +115,13 @@ export async function visitRows<C extends string>(
     const cells = readCells(found)
     rules.amend?.(cells, found)
     const all = new Map<C, FieldFault>()
-    rules.check(cells, (column, galat) => all.set(column, galat), found.has)
+    const lacks = (column: C): boolean =>
+      rules.kinds?.[column] === 'identity' && cells[column] === '' && /[1-9]/.test(found.cells[column])
+    rules.check(
+      cells,
+      (column, galat) => all.set(column, lacks(column) ? 'galat.nomor_sementara' : galat),
+      found.has,
+    )
     // the cause says more than the check of its effect
     for (const [column, galat] of found.faults) all.set(column, galat)
     const faults = [...all].map(([column, galat]) => ({ column, cell: found.cells[column], galat }))

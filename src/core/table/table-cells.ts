@@ -4,6 +4,7 @@ import {
   readCodeCell,
   readDateCell,
   readFullDate,
+  readIdentityCell,
   readNumberCell,
   oncePerCell,
 } from '../../platform/lib/formats/table/cell-values.ts'
@@ -19,10 +20,11 @@ import type { Chosen } from './table-reading.ts'
 import { wordReader } from './table-words.ts'
 
 /**
- * `code`: a NIK, a card's number or a region's code, as digits. `date`: YYYY-MM-DD. `number`: as JavaScript writes it. `lower`: in small letters.
+ * `code`: digits, as of a region. `identity`: a NIK or a card's number, '' for a stand-in.
+ * `date`: YYYY-MM-DD. `number`: as JavaScript writes it. `lower`: in small letters.
  * `account`: a code that may begin with 0. `birth`: a date whose century is not guessed.
  */
-export type CellKind = 'code' | 'account' | 'date' | 'birth' | 'number' | 'lower'
+export type CellKind = 'code' | 'identity' | 'account' | 'date' | 'birth' | 'number' | 'lower'
 
 const DATED: readonly (CellKind | undefined)[] = ['date', 'birth']
 const ORDERS: readonly DateOrder[] = ['hari', 'bulan']
@@ -62,7 +64,7 @@ export function cellReader<C extends string>(
       const isNumber = row.record.numbers?.includes(row.head.names.indexOf(column)) ?? false
       if (kind === 'account' && isNumber && !notes.includes(say('tabel.rekening_angka')))
         notes.push(say('tabel.rekening_angka'))
-      const isCode = kind === 'code' || kind === 'account'
+      const isCode = kind === 'code' || kind === 'identity' || kind === 'account'
       if (isCode && hasLostDigits({ cells: [text], numbers: isNumber ? [0] : [] }, 0))
         row.faults.push([column, 'galat.angka_rusak'])
       if (orders.get(column) === null && isAmbiguous(text)) row.faults.push([column, 'galat.hari'])
@@ -79,6 +81,7 @@ type ReadKind = (text: string, isNumber: boolean) => string | null | undefined
 
 function kindReader(kind: CellKind | undefined, order: DateOrder): ReadKind {
   if (kind === 'code' || kind === 'account') return (text) => /^\d+$/.exec(readCodeCell(text))?.[0]
+  if (kind === 'identity') return (text) => /^\d*$/.exec(readIdentityCell(text))?.[0]
   if (kind === 'date') return oncePerCell((text) => readDateCell(text, order))
   if (kind === 'birth') return (text) => readFullDate(text, order)
   return (text) => (kind === 'lower' ? text.toLowerCase() : text)

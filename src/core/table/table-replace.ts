@@ -1,6 +1,6 @@
 import type { FileRecord } from '../../platform/lib/formats/csv/csv-file.ts'
 import type { TableAnswers } from '../../platform/lib/formats/table/table-question.ts'
-import { readCodeCell } from '../../platform/lib/formats/table/cell-values.ts'
+import { readIdentityCell } from '../../platform/lib/formats/table/cell-values.ts'
 import { readDigits } from '../../platform/lib/fields/nik.ts'
 import { readOptionalCell, saysNone } from '../penduduk/cells/cell.ts'
 import { isAddress, isPrivate } from './table-relatives.ts'
@@ -99,7 +99,7 @@ export function notingReplacer(
     if (identity.every((at) => (copy.cells[at] ?? '') === (record.cells[at] ?? ''))) return
     const [nik = '', no_kk = '', nama = ''] = identity.map((at) => readOptionalCell(copy.cells[at]))
     if (nik || no_kk || nama)
-      replaced.set(record, { nik: readCodeCell(nik), no_kk: readCodeCell(no_kk), nama, isOther })
+      replaced.set(record, { nik: readIdentityCell(nik), no_kk: readIdentityCell(no_kk), nama, isOther })
   }
 }
 

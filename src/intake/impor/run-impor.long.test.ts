@@ -270,7 +270,10 @@ test('a batch that needs a lock of the next one, which waits for its turn, does 
   )
   const person = (nama: string, card: string) => ALI.replace('Ali', nama).replace('100001', card)
   const elsewhere = ALI.replace('3204092005', '3201011003').repeat(2_000)
-  const impor = await importText(rina, HEADER + person('Awal', '100771') + elsewhere + person('Zainal', '100772'))
+  const impor = await importText(
+    rina,
+    HEADER + person('Awal', '100771') + elsewhere + person('Zainal', '100772'),
+  )
   assert.deepEqual([impor.tahap, impor.kursor, impor.jumlah_tersimpan], ['selesai', 2_003, 2])
   assert.equal(await countOf(`individu where nama_lengkap in ('Awal', 'Zainal')`), 2)
 })
@@ -282,7 +285,9 @@ test('an import that waits too long for a lock says so, and goes on by itself', 
       and exists (select from impor where nama_berkas = 'tertahan.csv' and macet_di is null)
     then raise lock_not_available; end if;`,
   )
-  const chunks = Readable.from([Buffer.from(HEADER + ALI.replace('Ali', 'Sabar').replace('100001', '100773'))])
+  const chunks = Readable.from([
+    Buffer.from(HEADER + ALI.replace('Ali', 'Sabar').replace('100001', '100773')),
+  ])
   const told: string[] = []
   const impor = await runImpor(deps, rina, { chunks, nama_berkas: 'tertahan.csv' }, (kursor, _, isStalled) =>
     told.push(`${isStalled ? 'stalled' : 'stored'} ${kursor}`),

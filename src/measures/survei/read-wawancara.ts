@@ -76,7 +76,7 @@ export async function readWawancara(
   const sizes = new Map<string, number>()
   const read = await readRows(reading, INTERVIEW_TABLE, {
     skips: 'onSheet',
-    kinds: { blok: 'number', nomor: 'number', nik: 'code', no_kk: 'code', tanggal_lahir: 'birth' },
+    kinds: { blok: 'number', nomor: 'number', nik: 'identity', no_kk: 'identity', tanggal_lahir: 'birth' },
     check(row, fault) {
       sizes.set(familyOf(row), (sizes.get(familyOf(row)) ?? 0) + 1)
       checkRow(row, fault, today)

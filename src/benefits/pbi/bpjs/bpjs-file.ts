@@ -98,7 +98,7 @@ export function bpjsAnswerTable(field: string): TableKind<AnswerColumn> {
 }
 
 const RULES: RowRules<AnswerColumn> = {
-  kinds: { nik: 'code', acuan: 'lower' },
+  kinds: { nik: 'identity', acuan: 'lower' },
   skips: 'onRequest',
   unique: 'acuan',
   check({ acuan, nik, status, keterangan }, fault) {

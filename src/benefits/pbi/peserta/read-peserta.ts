@@ -145,7 +145,7 @@ export async function readPeserta(
 ): Promise<ReadTable<Column> & { inactive: ReadRow<Column>[] }> {
   const reading = await openPeserta(act, sent)
   const read = await readRows(reading, pesertaTable(), {
-    kinds: { nik: 'code', tanggal_nonaktif: 'date' },
+    kinds: { nik: 'identity', tanggal_nonaktif: 'date' },
     skips: 'always',
     unique: 'nik',
     check({ nik, status, segmen, tanggal_nonaktif }, fault, has) {

@@ -169,7 +169,7 @@ async function openDesil(act: Act, sent: SentTable) {
 
 async function readDesil(act: Act, sent: SentTable) {
   return readRows(await openDesil(act, sent), TABLE, {
-    kinds: { no_kk: 'code' },
+    kinds: { no_kk: 'identity' },
     skips: 'onRequest',
     unique: 'no_kk',
     check({ no_kk, desil }, fault) {

@@ -74,20 +74,6 @@ export function readGoneMark(nama: string): string {
   return late || (mark !== '' && OTHER_PERSON.test(nama) ? '' : mark)
 }
 
-const NO_NIK_YET = /^0(?:[1-9]\d{5}[1-3]\d{8})?$/
-
-/** OpenSID's marks for "no NIK yet": `0`, and 0 + village code + serial. */
-export function isNoNikMark(nik: string): boolean {
-  return NO_NIK_YET.test(nik)
-}
-
-const NO_CARD = /^00(?!0{9})\d{9}0{5}$/
-
-/** What our file for OpenSID has for a family without a card (register/opensid.ts). */
-export function isNoCardMark(no_kk: string): boolean {
-  return NO_CARD.test(no_kk)
-}
-
 const FILLER_CARD = /^(?!(\d)\1+$)\d{8}(\d)\2{7}$|^(?=\d{16}$)\d*123456789/
 
 /** Sixteen digits that were typed to fill the cell. One digit alone is a malformed number, with its own finding. */

@@ -4,7 +4,7 @@ import { faktaOf, type IndividuFakta, type IndividuVersi } from '../../../core/p
 import { joinAddress, withStreet } from '../compare/join-address.ts'
 import { hasWordCode } from '../read/values/codes.ts'
 import type { RowToStore } from '../read/facts.ts'
-import { isNoNikMark } from '../../../core/table/vocabulary/mark-words.ts'
+import { isStandIn } from '../../../platform/lib/fields/nik.ts'
 import { newFacts } from '../store/new-facts.ts'
 import type { BatchContext } from '../store/store-batch.ts'
 
@@ -34,7 +34,7 @@ export function weighFacts(
   const hasSaid =
     readOptionalCell(simpan.cells[header.disabilitas]) !== '' &&
     !hasWordCode(simpan.mask, 'DISABILITAS_TAK_DIKENAL')
-  const isMark = now.nik !== null && (isNoNikMark(now.nik) || saysNone(now.nik))
+  const isMark = now.nik !== null && (isStandIn(now.nik) || saysNone(now.nik))
   const told = newFacts(isMark ? { ...now, nik: null } : now, simpan.fakta, impor.tanggal)
   const isFromFile = (name: Name) => (lastChange(versions, name) ?? versions[0])?.sumber === 'impor'
   if (isMark) told.nik = simpan.fakta.nik

@@ -5,6 +5,7 @@ import {
   nikBirth,
   type NikBirth,
   readDigits,
+  unlessStandIn,
 } from '../../../platform/lib/fields/nik.ts'
 import { readTanggal } from '../../../platform/lib/date.ts'
 import { oncePerCell } from '../../../platform/lib/formats/table/cell-values.ts'
@@ -19,7 +20,6 @@ import {
   educationReader,
 } from '../../../core/penduduk/cells/code-tables.ts'
 import type { Header } from '../../../core/table/vocabulary/header.ts'
-import { isNoCardMark, isNoNikMark } from '../../../core/table/vocabulary/mark-words.ts'
 
 /** One record as the rules see it; numbers as in `code-tables.ts`, dates as in `lib/tanggal.ts`. */
 export interface Baris {
@@ -56,8 +56,8 @@ export function barisReader(header: Header, kamus: RelationCodes, thisYear: numb
   const readPregnancy = byRawCell(pregnancyReader())
   const readBirth = byRawCell((cell) => readTanggal(cell, thisYear))
   return (cells) => {
-    const nik = readNik(cells[header.nik])
-    const no_kk = readCard(cells[header.no_kk])
+    const nik = unlessStandIn(readNumber(cells[header.nik]))
+    const no_kk = unlessStandIn(readNumber(cells[header.no_kk]))
     const nik_well_formed = isWellFormed(nik)
     return {
       nik,
@@ -86,16 +86,6 @@ function byRawCell(read: (cell: string) => number): (raw: string | undefined) =>
 
 function readNumber(raw = ''): string {
   return isDigits(raw) ? raw : readDigits(readOptionalCell(raw))
-}
-
-function readNik(raw: string | undefined): string {
-  const nik = readNumber(raw)
-  return nik.startsWith('0') && isNoNikMark(nik) ? '' : nik
-}
-
-function readCard(raw: string | undefined): string {
-  const no_kk = readNumber(raw)
-  return no_kk.startsWith('0') && isNoCardMark(no_kk) ? '' : no_kk
 }
 
 const NO_NAME = /^(?:\P{L}*|#.*|null|nan|tanpa nama|tidak ada|belum ada|kosong)$/iu

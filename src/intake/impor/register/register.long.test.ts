@@ -295,6 +295,31 @@ test('a NIK that the register did not know is added to its person', async () => 
   )
 })
 
+test('OpenSID’s temporary card is stored as none, and still holds its family together', async () => {
+  const rows = [
+    `0${DESA}00001,0${DESA}00001,Tarmuji Sepuh,1949-05-21,L,Nini,kepala keluarga,${DESA},,,,,hidup`,
+    `0${DESA}00002,3201015402460091,Sawinah Sepuh,1946-02-14,P,Yem,kepala keluarga,${DESA},,,,,hidup`,
+    `'0${DESA}00001,0${DESA}00002,Darsem Sepuh,1952-01-09,P,Kasih,istri,${DESA},,,,,hidup`,
+    `0,0,Kasno Sepuh,1940-03-03,L,Rubi,kepala keluarga,${DESA},,,,,hidup`,
+  ]
+  for (const tanggal of ['2026-10-01', '2026-11-01']) {
+    await approve((await send(rows, { tanggal })).impor_id)
+    await drain()
+    assert.deepEqual(
+      await read(`select string_agg(i.nama_lengkap, ', ' order by i.nama_lengkap) as names, count(k.no_kk_bi)::int as cards,
+          count(i.nik_bi)::int as niks
+        from individu i join anggota_keluarga a using (individu_id, kode_kabkota) join keluarga k using (keluarga_id, kode_kabkota)
+        where i.nama_lengkap like '% Sepuh' group by k.keluarga_id order by 1`),
+      [
+        { names: 'Darsem Sepuh, Tarmuji Sepuh', cards: 0, niks: 0 },
+        { names: 'Kasno Sepuh', cards: 0, niks: 0 },
+        { names: 'Sawinah Sepuh', cards: 0, niks: 1 },
+      ],
+    )
+    rows.reverse()
+  }
+})
+
 test('somebody in the register whom a later file calls dead stays, and is named on its page with the next step', async () => {
   const row = (status: string) =>
     `3201010101100077,3201010203500077,Mbah Wiryo,1950-03-02,L,Sumi,kepala keluarga,${DESA},,,,,${status}`

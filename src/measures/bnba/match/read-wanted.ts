@@ -1,5 +1,9 @@
 import { isFullTanggal, readTanggal, toIso } from '../../../platform/lib/date.ts'
-import { hasLostDigits, readCodeCell } from '../../../platform/lib/formats/table/cell-values.ts'
+import {
+  hasLostDigits,
+  readCodeCell,
+  readIdentityCell,
+} from '../../../platform/lib/formats/table/cell-values.ts'
 import type { FileRecord } from '../../../platform/lib/formats/csv/csv-file.ts'
 import { isSixteenDigits, isWellFormed, nikBirth } from '../../../platform/lib/fields/nik.ts'
 import { readBirth } from '../../../platform/lib/text/typed-birth.ts'
@@ -56,7 +60,7 @@ export function readWanted(record: FileRecord, context: RowContext): Wanted {
 
 /** A CSV no longer shows that its NIKs were numbers, but then most of them end in 0. */
 export function hasRoundedNik(cells: readonly string[]): boolean {
-  const numbers = cells.map(readCodeCell).filter(isSixteenDigits)
+  const numbers = cells.map(readIdentityCell).filter(isSixteenDigits)
   return numbers.length > 1 && numbers.filter((one) => one.endsWith('0')).length * 2 > numbers.length
 }
 
@@ -66,7 +70,7 @@ function readNik(
 ): { nik: string | null; fault: RowFault | false } {
   const at = kolom.indexOf('nik')
   const written = readOptionalCell(record.cells[at])
-  const nik = readCodeCell(written)
+  const nik = readIdentityCell(written)
   if (/^0*$/.test(nik)) return { nik: null, fault: false }
   const isLost = hasLostDigits(record, at)
   if (!isWellFormed(nik)) return { nik: null, fault: isLost ? 'nik_rusak' : 'nik_salah' }

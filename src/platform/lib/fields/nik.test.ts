@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { isWellFormed, nikBirth, readDigits } from './nik.ts'
+import { isStandIn, isWellFormed, nikBirth, readDigits } from './nik.ts'
 
 test('drops spaces, dots and hyphens between digits, and only there', () => {
   assert.equal(readDigits('3201 0112.0390-0001'), '3201011203900001')
@@ -47,4 +47,11 @@ test('29 February is valid if 19yy or 20yy is a leap year', () => {
   for (const yy of ['00', '04', '96']) assert.ok(nikBirth(nik('29', '02', yy)), yy)
   assert.ok(nikBirth(nik('69', '02', '88')))
   for (const yy of ['01', '99', '26']) assert.equal(nikBirth(nik('29', '02', yy)), null, yy)
+})
+
+test('OpenSID’s 0 and temporary numbers, and ours for it, stand in for none; a mistyped number does not', () => {
+  for (const number of ['0', '0330216201000001', '0317101100100412', '0012345678900000'])
+    assert.ok(isStandIn(number), number)
+  for (const number of ['', '3302162010000010', '330216201000001', '0302165402469009', '0000000000000000'])
+    assert.ok(!isStandIn(number), number)
 })

@@ -12,6 +12,22 @@ export function readDigits(cell: string): string {
   return isDigits(cell) ? cell : cell.replace(NO_FRACTION, '$1').replace(SEPARATORS, '')
 }
 
+/**
+ * OpenSID has `0` for no NIK or card, or a temporary number: 0, the village's code and a serial of five digits. The last form is
+ * what our file for OpenSID gives a family without a card.
+ */
+const STAND_IN = /^0(?:[1-9]\d{5}[1-3]\d{8}|0(?!0{9})\d{9}0{5})?$/
+
+/** Does this number only stand in for a NIK or card that somebody lacks? */
+export function isStandIn(digits: string): boolean {
+  return digits.charCodeAt(0) === ZERO && STAND_IN.test(digits)
+}
+
+/** A file's NIK or card number, or '' for a stand-in. */
+export function unlessStandIn(digits: string): string {
+  return isStandIn(digits) ? '' : digits
+}
+
 /** True for sixteen digits that are not all the same (KODE.md A01, A07). */
 export function isWellFormed(number: string): boolean {
   if (!isSixteenDigits(number)) return false

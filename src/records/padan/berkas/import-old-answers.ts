@@ -6,7 +6,7 @@ import { type Act, runAct } from '../../../platform/audit/act.ts'
 import { NASIONAL } from '../../../platform/audit/entry.ts'
 import { recordAudit } from '../../../platform/audit/audit-store.ts'
 import type { Keystore } from '../../../platform/keys/keys.ts'
-import { readCodeCell } from '../../../platform/lib/formats/table/cell-values.ts'
+import { readIdentityCell } from '../../../platform/lib/formats/table/cell-values.ts'
 import { explainFault } from '../../../platform/lib/formats/table/table-fault.ts'
 import { findHead, type Head, isBlankRecord } from '../../../platform/lib/formats/table/table-head.ts'
 import { CsvFault } from '../../../platform/lib/formats/csv/csv-splitter.ts'
@@ -104,7 +104,7 @@ function readRecord(
   galat: OldAnswerError[],
 ): void {
   if (baris <= last || isBlankRecord({ cells })) return
-  const nik = readCodeCell(readCell(cells[names.lastIndexOf('nik')] ?? '')).replace(/[\s.-]/g, '')
+  const nik = readIdentityCell(readCell(cells[names.lastIndexOf('nik')] ?? '')).replace(/[\s.-]/g, '')
   const kode = readOldCode(readCell(cells[names.lastIndexOf('kode')] ?? ''))
   const isNik = /^\d{16}$/.test(nik)
   if (!isNik) galat.push({ baris, kolom: 'nik', pesan: sayNik(nik) })

@@ -1,4 +1,4 @@
-import { readCodeCell } from '../../../platform/lib/formats/table/cell-values.ts'
+import { readIdentityCell } from '../../../platform/lib/formats/table/cell-values.ts'
 import { isSixteenDigits } from '../../../platform/lib/fields/nik.ts'
 import { readCell } from '../../../core/penduduk/cells/cell.ts'
 import type { ColumnRole } from './answer-columns.ts'
@@ -43,7 +43,7 @@ export function readAnswerRow(columns: readonly AnswerColumn[], cells: readonly 
   const words = marks.map(({ role, text }) => [text, meaningOf(role, text)] as const)
   const nama = filled.find(({ role, isMark }) => role === 'nama_lengkap' && !isMark)?.text ?? ''
   const typed = filled.filter(({ role, isMark }) => role === 'nik' && !isMark)
-  const [nik = '', another] = new Set(typed.map(({ text }) => readCodeCell(text)))
+  const [nik = '', another] = new Set(typed.map(({ text }) => readIdentityCell(text)))
   if (nik === '') return { nik, nama, words, answer: 'tanpa_nik' }
   if (!isSixteenDigits(nik)) return { nik: '', nama, words, answer: 'nik_rusak' }
   return { nik, nama, words, answer: another === undefined ? judgeMarks(marks) : 'tidak_jelas' }

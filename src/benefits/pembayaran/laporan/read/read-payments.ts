@@ -1,5 +1,5 @@
 import type { Act } from '../../../../platform/audit/act.ts'
-import { readMonthCell, readCodeCell } from '../../../../platform/lib/formats/table/cell-values.ts'
+import { readMonthCell, readIdentityCell } from '../../../../platform/lib/formats/table/cell-values.ts'
 import type { Account } from '../../../../platform/lib/formats/table/table-account.ts'
 import type { TableQuestion } from '../../../../platform/lib/formats/table/table-question.ts'
 import { say } from '../../../../platform/lib/language.ts'
@@ -79,7 +79,7 @@ export async function readPayments(
   const { wrong, account } = await visitRows(reading, kind, rules, (cells, found) => {
     const row = readPaymentRow(cells, known)
     if (row.tanggal === '' || (found && !isCellWritten(found, 'tanggal'))) row.tanggal_ragu ??= 'berkas'
-    if (hasMaskedNik(cells, known)) row.masked = { no_kk: readCodeCell(cells.no_kk), at: cells.at }
+    if (hasMaskedNik(cells, known)) row.masked = { no_kk: readIdentityCell(cells.no_kk), at: cells.at }
     if (found?.has('nomor_rekening') && isTransferRow(cells, known)) addRowAccount(row, found, summary)
     const remark = found ? remarkOf(found) : {}
     // beside the recipient's own name, the account's holder is who got the money
@@ -106,9 +106,9 @@ export async function readPayments(
 }
 
 const KINDS = {
-  nik: 'code',
-  nik_pengganti: 'code',
-  nik_pengambil: 'code',
+  nik: 'identity',
+  nik_pengganti: 'identity',
+  nik_pengambil: 'identity',
   tanggal: 'date',
   jumlah: 'number',
   jatuh_tempo: 'date',

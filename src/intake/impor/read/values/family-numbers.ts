@@ -1,4 +1,4 @@
-import { isWellFormed, readDigits } from '../../../../platform/lib/fields/nik.ts'
+import { isStandIn, isWellFormed, readDigits } from '../../../../platform/lib/fields/nik.ts'
 import { strictNama } from '../../../../platform/lib/text/strict-name.ts'
 import { readOptionalCell, saysNone } from '../../../../core/penduduk/cells/cell.ts'
 import { KEPALA_KELUARGA } from '../../../../core/penduduk/cells/code-tables.ts'
@@ -31,7 +31,7 @@ const RUNNING_DIGITS = 4
 const MISTYPED = 'kk '
 
 /**
- * Collects the families of rows without a valid card: by the file's own family number, or by the same mistyped card. A number holds within
+ * Collects the families of rows without a valid card: by the file's own family number, or by the same temporary or mistyped card. A number holds within
  * its village; where it has several heads, within its sheet, and then only for rows that follow each other.
  */
 export class FamilyNumbers {
@@ -53,7 +53,7 @@ export class FamilyNumbers {
   /** A first look, which spares reading the whole row. */
   mayHaveNumber(cells: readonly string[]): boolean {
     const card = cells[this.#card] ?? ''
-    return this.#at >= 0 || (card !== '' && !isWellFormed(card))
+    return this.#at >= 0 || (card !== '' && !isWellFormed(card)) || isStandIn(card)
   }
 
   /** For a row that `see` does not get. */
@@ -65,7 +65,12 @@ export class FamilyNumbers {
   numberOf(cells: readonly string[], read: Baris): string {
     const number = this.#at < 0 ? '' : readOptionalCell(cells[this.#at]).toLowerCase().replace(/\.0$/, '')
     if (number !== '' && !saysNone(number) && !FILLER.test(number) && !number.startsWith('#')) return number
-    if (read.no_kk === '' || read.no_kk_well_formed) return ''
+    if (read.no_kk_well_formed) return ''
+    if (read.no_kk === '') {
+      // a temporary card is no card, but it still says who lives together
+      const written = readDigits(readOptionalCell(cells[this.#card]))
+      return isWellFormed(written) ? written : ''
+    }
     return /\d/.test(read.no_kk) && !FILLER.test(read.no_kk) ? MISTYPED + readDigits(read.no_kk) : ''
   }
 

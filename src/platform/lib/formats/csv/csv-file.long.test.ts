@@ -51,7 +51,13 @@ test('a character that is split over two chunks is read as one character', async
 })
 
 test('one sign of Windows-1252 is enough, among numbers, at the very end or before an end-of-file mark', async () => {
-  const signs = { '\xa0': '\u00a0', '\x96': '–', '\xb1 36 m\xb2': '± 36 m²', 'Sumi\xe9': 'Sumié', '\xf1\x1a': 'ñ\x1a' }
+  const signs = {
+    '\xa0': '\u00a0',
+    '\x96': '–',
+    '\xb1 36 m\xb2': '± 36 m²',
+    'Sumi\xe9': 'Sumié',
+    '\xf1\x1a': 'ñ\x1a',
+  }
   for (const [bytes, text] of Object.entries(signs))
     for (const before of [0, 30_000]) {
       const rows = await read(Buffer.from(`nik\n${'3302161104609001\n'.repeat(before)}1${bytes}`, 'latin1'))

@@ -1,6 +1,6 @@
 /** Dates and numbers as offices, banks and spreadsheets write them into cells. */
 import { isFullTanggal, readTanggal, toIso } from '../../date.ts'
-import { isSixteenDigits, isWellFormed, readDigits } from '../../fields/nik.ts'
+import { isSixteenDigits, isWellFormed, readDigits, unlessStandIn } from '../../fields/nik.ts'
 import type { FileRecord } from '../csv/csv-file.ts'
 
 /** Each month: its names, of which three letters or more stand for it, and other short forms. */
@@ -122,6 +122,11 @@ export function readCodeCell(cell: string): string {
     .trim()
     .replace(/^['‘’`]\s*|^="|"$/g, '')
   return withoutSigns(readDigits(text.replace(/^(\d{6,})[.,]0{1,2}$/, '$1').replace(/,(?=\d{3}(,|$))/g, '')))
+}
+
+/** The same for a NIK or a card's number, where a stand-in means none. */
+export function readIdentityCell(cell: string): string {
+  return unlessStandIn(readCodeCell(cell))
 }
 
 /** Unicode counts some apostrophes among the letters. */
