@@ -23,8 +23,10 @@ export interface Columns<C extends string = string> {
   instead?: Partial<Record<NoInfer<C>, readonly NoInfer<C>[]>>
   /** Of several columns with this meaning the first is read, because they say the same in different ways: a code and a name. */
   takesFirst?: readonly NoInfer<C>[]
-  /** A file may have these several times, each with its own cells. */
+  /** A file may have these several times, each with its own cells. A row's cells are then joined. */
   many?: readonly NoInfer<C>[]
+  /** The column of each family's head, and that of a row's own name, which it is in a list with one row a family. */
+  heads?: { column: NoInfer<C>; own: NoInfer<C> }
   /** What can be given once for a file that lacks the column, with its choices; none for a free text. */
   forAll?: Partial<Record<NoInfer<C>, readonly TableChoice[]>>
   /** Which of those choices a phrase of a title names. */

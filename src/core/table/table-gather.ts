@@ -2,6 +2,7 @@ import type { FieldFault } from '../../platform/lib/fields/field-fault.ts'
 import type { FileRecord } from '../../platform/lib/formats/csv/csv-file.ts'
 import type { Account, RowFate } from '../../platform/lib/formats/table/table-account.ts'
 import { type Head, placesOf } from '../../platform/lib/formats/table/table-head.ts'
+import { readOptionalCell } from '../penduduk/cells/cell.ts'
 import { listColumns, UNREAD } from './table-columns.ts'
 import { lackingOn, listOptionalLacking, namesOn, type Reading } from './table-reading.ts'
 import { findReplaced, notingReplacer, type Replaced } from './table-replace.ts'
@@ -121,7 +122,9 @@ function rowReader<C extends string>(
     for (const { column, first, rivals } of present) {
       own[column] = cells[first]?.trim() ?? ''
       const rival = rivals.find((n) => (cells[n]?.trim() ?? '') !== own[column])
-      if (rival !== undefined)
+      if (rival !== undefined && wanted.many?.includes(column))
+        own[column] = [first, ...rivals].flatMap((n) => readOptionalCell(cells[n]) || []).join('; ')
+      else if (rival !== undefined)
         faults.push([column, { key: 'galat.kolom_ganda', tertulis: nameOf(first), maksud: nameOf(rival) }])
       if (survey.format === 'csv' && isSplitNumber(cells, first, head))
         faults.push([column, 'galat.angka_terbelah'])
@@ -142,11 +145,11 @@ function rowReader<C extends string>(
   }
 }
 
-/** Of several columns with one meaning on a sheet, the first is read. */
+/** Of several columns with one meaning on a sheet, the first is read, unless a file may have many. */
 function accountColumns(reading: Reading): Account['columns'] {
   const read = reading.sheets.flatMap((one) => {
     const names = namesOn(one, reading)
-    return names.map((name) => one.places[names.indexOf(name)])
+    return names.map((name, n) => one.places[reading.wanted.many?.includes(name) ? n : names.indexOf(name)])
   })
   return reading.columns
     .filter(({ judul, filled }) => judul !== '' || filled > 0)

@@ -47,6 +47,7 @@ import {
   quoteWords,
   sumRows,
 } from './table-choose.ts'
+import { readHeadsAsOwn } from './table-heads.ts'
 import { findRelatives, isPersonal } from './table-relatives.ts'
 import { findReplaced } from './table-replace.ts'
 import { askOwners, askRival, noteReplacing } from './table-rivals.ts'
@@ -172,7 +173,7 @@ function chooseParts<C extends string>(
   const { door } = wanted
   const named = door ? findLayout(door, survey.headings) : null
   const own = door ? findLayout(door, survey.headings, kept) : null
-  const guesses = guessColumns(survey, wanted, named)
+  const guesses = guessColumns(survey, wanted, named, answers)
   const proposed = guesses.map(({ name }, n) => findColumn(wanted, own?.columns[n]?.as ?? name))
   const all = keepPeopleWhole(survey, chooseNames(survey, wanted, proposed, answers), answers)
   const { sheets, questions: aboutSheets } = askSheets(survey, wanted, all, answers)
@@ -274,13 +275,15 @@ function findColumn<C extends string>(wanted: Columns<C>, name: string | undefin
 type Guess<C> = { name: C | ''; named: C | ''; isOthers: boolean }
 
 function guessColumns<C extends string>(
-  { headings, sheets }: Survey<C>,
+  survey: Survey<C>,
   wanted: Columns<C>,
   layout: FoundLayout | null,
+  answers: TableAnswers,
 ): Guess<C>[] {
+  const { headings, sheets } = survey
   const nameOf = namer(wanted)
   const relatives = findRelatives(headings)
-  return headings.map((heading, place) => {
+  const guesses = headings.map((heading, place): Guess<C> => {
     const found = layout?.columns[place] ?? null
     const whole = findColumn(wanted, found?.as) || nameOf(heading)
     const part = sheets.map(({ head, places }) => head?.names[places.indexOf(place)]).find(Boolean) ?? ''
@@ -288,6 +291,9 @@ function guessColumns<C extends string>(
     const isSafe = named !== '' && !found && !isVerdict(wanted, named)
     return { name: whole || (isSafe ? named : ''), named, isOthers: relatives[place] !== '' }
   })
+  const plain = guesses.map(({ name }) => name)
+  const names = readHeadsAsOwn(survey, wanted, plain, answers)
+  return guesses.map((guess, place) => ({ ...guess, name: names[place] ?? '' }))
 }
 
 /** What each column is read as. Of several with one meaning on a sheet, the sender's choice wins, and then our own heading; no verdict is dropped so. */
@@ -381,7 +387,9 @@ function askColumns(chosen: Chosen): Question[] {
 /** For each column that a sheet lacks: where it stands, or what holds for all its rows. */
 function askLacking(chosen: Chosen): Question[] {
   const { wanted, sheets, columns } = chosen
-  const free = columns.filter(({ filled, sebagai }) => filled > 0 && sebagai === '')
+  const free = columns.filter(
+    ({ filled, sebagai }) => filled > 0 && ['', wanted.heads?.column].includes(sebagai),
+  )
   return [...new Set(sheets.flatMap((one) => lackingOn(one, chosen)))].map((column): Question => {
     const kolom = sayColumn(wanted, column)
     const pilihan = wanted.forAll?.[column]?.slice()

@@ -51,7 +51,7 @@ const HEAD = /^(kk|krt|kepala( keluarga)?)$/i
 const NEED_WORDS: Readonly<Record<UrgentNeed, RegExp>> = {
   obat: /(?<!(tidak|tdk|tanpa) (perlu |butuh |minum )?)\bobat/i,
   hamil: /(?<!(tidak|tdk) )\b(hamil|bumil)/i,
-  bayi: /^bayi\b/i,
+  bayi: /(^|; )bayi\b/i,
 }
 
 const OTHERS = [
@@ -79,6 +79,8 @@ const TABLE: TableKind<Column> = {
   columns: ['nama', 'nik'],
   others: OTHERS,
   instead: { nik: ['nama'] },
+  heads: { column: 'keluarga', own: 'nama' },
+  many: ['kebutuhan', 'keterangan'],
   leastNamed: 1,
   headings: {
     nama: 'namalengkap namapengungsi namakorban namawarga',
@@ -173,7 +175,8 @@ async function readPeople(
     desa ? findDesa({ desa, kecamatan: '', kabkota: '' }) : sent.kode_desa
   const isOwn = scopeOf(act.actor)
   const table = await readRows(await openPeople(act, sent), TABLE, {
-    kinds: { nik: 'code', no_kk: 'code', tanggal_lahir: 'birth' },
+    // the card only groups rows here, which a temporary one does as well
+    kinds: { nik: 'identity', no_kk: 'code', tanggal_lahir: 'birth' },
     skips: 'onRequest',
     check(row, fault) {
       if (!/^(?=.*\p{L}).{2,200}$/u.test(row.nama) || /^(total|jumlah)$/i.test(row.nama))

@@ -309,6 +309,45 @@ test('a shelter’s own headings and words are read, and the head’s row speaks
   assert.match(card, /Banjir Sembilan .*2 keluarga \(4 orang\), seluruhnya Rp400\.000.*terutang satu kali/)
 })
 
+test('a list with one row a family lists its heads, with their NIKs and the needs of several columns', async () => {
+  const flood = await openFlood('Banjir Keluarga')
+  const rows = [
+    'WARGA TERDAMPAK',
+    'No,Nama Kepala Keluarga,Jumlah Anggota,NIK Kepala Keluarga,Kebutuhan Mendesak,Kelompok Rentan',
+    '1,Sugeng Raharjo,4,3201011203729001,Obat asma,Lansia',
+    '2,Minarti,3,3201016109809002,Selimut,Ibu hamil',
+    `3,Joko Priyono,2,0${DESA}00001,Makanan,-`,
+    '4,Saepudin,5,3201011507889004,Susu,Bayi',
+  ]
+  await flood.upload(rows, 'Balai')
+  assert.match(await read('budi', flood.page), /Terdata 4 4 .*Perlu obat 1 1 Hamil 1 1 Bayi 1 1/)
+  const { rows: people } = await testDb.owner.query(`select nama_lengkap from individu
+    where nama_lengkap in ('Sugeng Raharjo', 'Joko Priyono') and nik_bi is not null`)
+  assert.deepEqual(people, [{ nama_lengkap: 'Sugeng Raharjo' }])
+  await flood.upload(['Nama KK,Umur,Catatan,Ket', 'Wiryo,60,Tenda 2,perlu obat', 'Kasiyem,71,,'], 'Balai')
+  await flood.upload(['Nama KRT;Usia KRT', 'Ngadimin;44', 'Poniran;52'], 'Balai')
+  assert.match(await read('budi', flood.page), /Terdata 8 8 .*Perlu obat 2 2/)
+})
+
+test('heads’ names beside other names, or repeated for members, are not taken for the rows’ own', async () => {
+  const { kejadian_id } = await openFlood('Banjir Anggota')
+  for (const rows of [
+    ['Nama KK,Nama Anggota,Umur', 'Wiryo,Sumi,60', 'Karto,Tini,9'],
+    ['Nama KK,Warga,Umur', 'Wiryo,Wiryo,60', 'Wiryo,Sumi,58', 'Karto,Karto,30'],
+    ['Nama KK,Warga,Umur', 'Wiryo,Wiryo,60', ',Sumi,58', 'Karto,Karto,30', ',Tini,9'],
+  ]) {
+    const fields = { kejadian_id, kode_desa: DESA, tabel_pengungsi: Buffer.from(rows.join('\n')) }
+    const page = await sendTable(
+      app,
+      'asep',
+      `/petugas/pendataan/uploadPeople?kejadian_id=${kejadian_id}`,
+      fields,
+    )
+    const [asked = ''] = /name="[^"]*kolom\.nama".*?<\/(select|fieldset)>/s.exec(page.html) ?? []
+    assert.match(asked, /Nama KK/, rows.join())
+  }
+})
+
 test('the form takes one family, and leaves its other rows empty', async () => {
   const { kejadian_id, page } = await openFlood('Banjir Sepuluh')
   const rows = {
