@@ -275,6 +275,7 @@ test('a batch that needs a lock of the next one, which waits for its turn, does 
     HEADER + person('Awal', '100771') + elsewhere + person('Zainal', '100772'),
   )
   assert.deepEqual([impor.tahap, impor.kursor, impor.jumlah_tersimpan], ['selesai', 2_003, 2])
+  assert.equal(impor.macet_di, null, 'no time limit has ended it')
   assert.equal(await countOf(`individu where nama_lengkap in ('Awal', 'Zainal')`), 2)
 })
 

@@ -17,7 +17,7 @@ import {
   moveCursor,
   type Stored,
 } from './store/impor-store.ts'
-import { Lanes, splitTaken } from './store/lanes.ts'
+import { Lanes, splitTaken, type Turn } from './store/lanes.ts'
 import { nameRows } from './store/name-rows.ts'
 import { readBatches, type Unmasked, withFacts } from './store/read-batches.ts'
 import type { Progress } from './run-impor.ts'
@@ -127,8 +127,7 @@ async function storeAfter(
       const storeOne = async (act: Act): Promise<void> => {
         await limitWaits(act)
         await lockRow(act, impor, last)
-        const masks = await findMasks(act, impor, first + 1, last)
-        reset(list, written, masks)
+        reset(list, written, await findMasks(act, impor, first + 1, last))
         const file = { impor, ...columns }
         const due = withFacts(
           list.filter((row) => !(row.mask & skipped)),
@@ -150,20 +149,13 @@ async function storeAfter(
         if ((await lockImpor(act, impor)).kursor !== first) throw new CursorMoved()
         // Only now are the records of earlier batches visible.
         const rest = await store(act, await named(act, waiting, impor), context)
-        const paired = new Set(context.earlier.values())
-        const left = made.filter((one) => !paired.has(one))
-        await settleLeft(act, impor, list, left)
+        await settleLeft(act, impor, list, [...new Set(made).difference(new Set(earlier.values()))])
         await replaceGone(act, impor, [...due, ...list.filter(isGone)])
         await noteGone(act, withFacts(list.filter(isGone), file), context)
         await noteReplaced(act, list, file)
         await moveCursor(act, impor, last, addUp(stored, rest))
       }
-      await run.act(storeOne).catch(async (error: unknown) => {
-        if (!isContended(error) || !before) throw error
-        await before
-        if (lanes.hasFailed) throw error
-        await run.act(storeOne)
-      })
+      await runInTurn(lanes, before, () => run.act(storeOne))
       onProgress(last, impor.jumlah)
     })
   }
@@ -172,6 +164,18 @@ async function storeAfter(
   await run.act(async (act) =>
     settleLeft(act, impor, [], await findEarlier(act, impor, kursor + 1, MOST_ROWS)),
   )
+}
+
+/** A batch that has lost a collision runs once more, after the one before it. */
+async function runInTurn(lanes: Lanes, before: Turn['before'], store: () => Promise<void>): Promise<void> {
+  try {
+    await store()
+  } catch (error) {
+    if (!before || !isContended(error)) throw error
+    await before
+    if (lanes.hasFailed) throw error
+    await store()
+  }
 }
 
 /** A transaction may run again, after `nameRows` has changed its rows. */
