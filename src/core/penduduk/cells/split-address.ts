@@ -5,14 +5,19 @@ interface Parts {
   /** The same with the hamlet. */
   tanpa_rt_rw: string
   dusun: string
+  /** The hamlet with its label: "Dsn. Krajan". */
+  dusun_tertulis: string
   rw: string
   rt: string
 }
 
-const HAMLET =
+/** In "Jl. Kampung Baru 3" the word begins a street's name. */
+const NO_STREET = String.raw`\b(?<!\b(?:jl|jln|jalan|gg|gang)[ .]+(?:raya )?)`
+const LABELLED =
   /\b(?:dusun|dsn|kampung|kp|kmp|lingkungan|lingk|dukuh|dk|banjar|br|jorong)\b[ .:]*(.+?)(?=[,;(]|\s+(?:rt|rw|no|nomor|jl|jalan|gg|gang)(?![a-z])|$)/i
+const HAMLET = new RegExp(NO_STREET + LABELLED.source, 'i')
 /** A kampung may lie in a dusun, so this word wins. */
-const DUSUN = /\b(?:dusun|dsn)\b/i
+const DUSUN = new RegExp(String.raw`${NO_STREET}\b(?:dusun|dsn)\b`, 'i')
 /** "RT 02/05", "RT/RW 02/05", "RT.2/RW.5" */
 const BOTH = /\brt(?: ?\/ ?rw)?[ .:]*(\d+) ?\/ ?(?:rw[ .:]*)?(\d+)/i
 const RT = /\brt[ .:]*(\d+)/i
@@ -24,8 +29,15 @@ export function splitAddress(alamat: string | null): Parts {
   const [, rt = RT.exec(text)?.[1] ?? '', rw = RW.exec(text)?.[1] ?? ''] = BOTH.exec(text) ?? []
   const at = text.search(DUSUN)
   const [said = '', dusun = ''] = HAMLET.exec(text.slice(Math.max(at, 0))) ?? []
-  const jalan = withoutNeighbourhood(at < 0 ? text : text.replace(said, ''))
-  return { jalan, tanpa_rt_rw: withoutNeighbourhood(text), dusun: dusun.trim(), rw, rt }
+  const jalan = withoutNeighbourhood(at < 0 ? text : text.slice(0, at) + text.slice(at).replace(said, ''))
+  return {
+    jalan,
+    tanpa_rt_rw: withoutNeighbourhood(text),
+    dusun: dusun.trim(),
+    dusun_tertulis: said.trim(),
+    rw,
+    rt,
+  }
 }
 
 function withoutNeighbourhood(text: string): string {

@@ -9,12 +9,16 @@ export function joinAddress(stored: string, said: string): string | null {
   const parts = ['rt', 'rw'] as const
   if (parts.some((part) => old[part] && fresh[part] && Number(old[part]) !== Number(fresh[part]))) return null
   const isKnown = covers(old.tanpa_rt_rw, fresh.tanpa_rt_rw)
-  if (!isKnown && !covers(fresh.tanpa_rt_rw, old.tanpa_rt_rw)) return null
+  const isCovered = covers(fresh.tanpa_rt_rw, old.tanpa_rt_rw)
+  if (!isKnown && !isCovered) return null
+  // the stored words may have the hamlet's name without saying that it is one
+  const gainsHamlet = old.dusun === '' && fresh.dusun !== ''
   // a text without the hamlet's label would lose the hamlet
-  const isKept = isKnown || (old.dusun !== '' && fresh.dusun === '')
+  const isKept = !(gainsHamlet && isCovered) && (isKnown || (old.dusun !== '' && fresh.dusun === ''))
   const [text, fuller, other] = isKept ? ([stored, old, fresh] as const) : ([said, fresh, old] as const)
   const lacking = parts.filter((part) => other[part] && !fuller[part])
-  return [text, ...lacking.map((part) => `${part.toUpperCase()} ${other[part]}`)].join(' ')
+  const hamlet = gainsHamlet && isKept ? [fresh.dusun_tertulis] : []
+  return [text, ...hamlet, ...lacking.map((part) => `${part.toUpperCase()} ${other[part]}`)].join(' ')
 }
 
 /** A file without a column of streets says nothing about the street, so its address gets the stored one. */

@@ -5,6 +5,7 @@ import {
 } from '../../../../platform/lib/formats/table/cell-values.ts'
 import { headingKey } from '../../../../platform/lib/formats/table/table-head.ts'
 import { readOptionalCell } from '../../../../core/penduduk/cells/cell.ts'
+import { splitAddress } from '../../../../core/penduduk/cells/split-address.ts'
 import {
   hubunganReader,
   KEPALA_KELUARGA,
@@ -340,9 +341,9 @@ function hamletStep(row: Cells, heading: string): Step {
     const [alamat, dusun] = [row.get(cells, 'alamat'), row.get(cells, 'dusun')]
     if (dusun === '') return
     const whole = HAS_KIND.test(dusun) ? dusun : `${kind} ${dusun}`
-    // a number or a letter alone may be the house's
-    if (words(alamat).includes(words(dusun.length > 3 ? dusun : whole))) return
-    row.set(cells, 'alamat', `${alamat} ${whole}`.trim())
+    // a street may bear the hamlet's name, and does not name the hamlet by that
+    if (words(splitAddress(alamat).dusun).includes(words(splitAddress(whole).dusun))) return
+    row.set(cells, 'alamat', words(alamat) === words(dusun) ? whole : `${alamat} ${whole}`.trim())
   }
 }
 
