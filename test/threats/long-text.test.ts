@@ -41,6 +41,7 @@ import {
   readNumberCell,
 } from '../../src/platform/lib/formats/table/cell-values.ts'
 import { normalizeNama } from '../../src/platform/lib/text/name.ts'
+import { isOtherName } from '../../src/intake/impor/compare/is-other-name.ts'
 import { strictNama } from '../../src/platform/lib/text/strict-name.ts'
 import { readRoughAge } from '../../src/platform/lib/text/typed-age.ts'
 import { readBirth } from '../../src/platform/lib/text/typed-birth.ts'
@@ -52,7 +53,7 @@ const TODAY = '2026-11-10'
 const NOWHERE = { kabkota: [], ownOf: () => [], findWithin: () => [] }
 const villages = new CariDesa(loadWilayah())
 const READERS: Readonly<Record<string, Readonly<Record<string, Reader>>>> = {
-  names: { normalizeNama, strictNama, splitRemark },
+  names: { normalizeNama, strictNama, splitRemark, isOtherName: (text) => isOtherName(text, `${text} a.`) },
   addresses: { splitAddress, readPlace, foldPlace, compareAddress: (text) => compareAddress(text, 'RT 1') },
   dates: {
     readTanggal: (text) => readTanggal(text, 2026),

@@ -12,14 +12,14 @@ import { joinAddress, withStreet } from './join-address.ts'
 import { isNews } from './is-news.ts'
 import type { Registered } from './registered.ts'
 import { isListOfRecipients } from './find-candidates.ts'
-import { hasWordCode } from '../read/values/codes.ts'
+import { BIT, hasWordCode } from '../read/values/codes.ts'
 import { NEIGHBOURS } from '../../../platform/db/protection.ts'
 
 type Name = keyof IndividuFakta
 
 const PLACE: readonly Name[] = ['kode_desa', 'alamat']
 
-/** What a row adds to somebody's facts, and where it contradicts them. Another spelling contradicts nothing. */
+/** What a row adds to somebody's facts, and where it contradicts them. */
 export function compareFacts(
   row: RowToStore,
   person: Registered,
@@ -42,6 +42,7 @@ export function compareFacts(
   const added = listAdded(row, stored, context)
   const news = (Object.keys(newFacts(stored, said, tanggal)) as Name[])
     .filter((name) => !added.includes(name) && isNews(name, stored, said, tanggal))
+    .filter((name) => name !== 'nama_lengkap' || mayRename(row, stored))
     .map((name): Name => (name === 'presisi_tanggal' ? 'tanggal_lahir' : name))
   const health = news.filter((name) => isNeighbour && HEALTH.includes(name))
   const others = news.filter((name) => !health.includes(name))
@@ -60,6 +61,15 @@ export function compareFacts(
     ),
     ...found('kesehatan', context.isStored ? [...health, ...unshown] : health),
   ]
+}
+
+/** A row that was matched by little more than its name is no source for that name's spelling. */
+function mayRename({ fakta, mask }: RowToStore, stored: IndividuFakta): boolean {
+  if (mask & BIT.A13) return false
+  if (isWellFormed(fakta.nik ?? '') && fakta.nik === stored.nik) return true
+  return (
+    fakta.presisi_tanggal === 'hari' && !!fakta.tanggal_lahir && fakta.tanggal_lahir === stored.tanggal_lahir
+  )
 }
 
 /** The stored facts to which a row says "no". An empty cell, a dash and an unknown word deny nothing. */

@@ -241,9 +241,12 @@ test('an export with random life events and misspellings gives exactly those dif
       const at = { card: newCard(), host: before[0].no_kk ?? '', desa }
       for (const [n, row] of before.slice(4 * f + 4, 4 * f + 8).entries()) {
         const [hal, change] = EVENTS[event]?.(n, at) || []
-        truth.push({ ...row, ...change })
-        file.push({ ...row, ...change, ...SLIPS[slips[n] ?? '']?.(row.nama_lengkap ?? '', row.nik ?? '') })
-        for (const one of [hal, slips[n] && 'mungkin']) if (one) expected.push(`${file.length + 1} ${one}`)
+        const slipped = SLIPS[slips[n] ?? '']?.(row.nama_lengkap ?? '', row.nik ?? '')
+        const isRenamed = ['letter', 'dropped'].includes(slips[n] ?? '') && !change?.status_dasar
+        truth.push({ ...row, ...change, ...(isRenamed && slipped) })
+        file.push({ ...row, ...change, ...slipped })
+        for (const one of new Set([hal, slipped && 'mungkin', isRenamed && 'data']))
+          if (one) expected.push(`${file.length + 1} ${one}`)
       }
       const babies = hasBaby ? [person(16, SURNAMES[f] ?? '', truth.at(-3) ?? {})] : []
       for (const list of [truth, file]) list.push(...babies)

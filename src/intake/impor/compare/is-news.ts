@@ -1,6 +1,7 @@
 import { isWellFormed } from '../../../platform/lib/fields/nik.ts'
 import { DISABILITAS, type Disabilitas } from '../../../core/penduduk/disabilitas.ts'
 import type { Values } from './beda.ts'
+import { isOtherName } from './is-other-name.ts'
 import { joinAddress } from './join-address.ts'
 import { soundOf } from './judge-person.ts'
 
@@ -19,7 +20,8 @@ const DEAF_OR_MUTE: readonly string[] = ['mendengar', 'bicara']
 /** Whether a file of this day says something about a fact that the stored value does not say as well or better. */
 export function isNews(name: keyof Values, stored: Values, said: Values, tanggal: string): boolean {
   const [before, after] = [String(stored[name] ?? ''), String(said[name] ?? '')]
-  if (name === 'nama_lengkap' || before === after) return false
+  if (before === after) return false
+  if (name === 'nama_lengkap') return isOtherName(before, after)
   if (name === 'presisi_tanggal') return after === 'hari'
   if (name === 'nik') return isWellFormed(after)
   if (before === '' || after === '') return true
