@@ -7331,7 +7331,7 @@ create table impor_beda (
   kolom jsonb,
   primary key (impor_id, baris, hal, individu_id, kode_kabkota),
   constraint impor_beda_hal check ((hal = any (array['baru', 'mungkin', 'ragu', 'lengkap', 'bantuan', 'anak', 'keluarga',
-      'alamat', 'data', 'meninggal', 'pindah', 'hidup', 'sendiri', 'kesehatan', 'tetap', 'diganti']))) not valid,
+      'alamat', 'data', 'meninggal', 'pindah', 'hidup', 'sendiri', 'kesehatan', 'tetap', 'diganti', 'absen']))) not valid,
   constraint impor_beda_hasil check ((hasil = any (array['sama', 'lain', 'diterapkan', 'diabaikan', 'dibatalkan',
       'tak_beda']))) not valid,
   check (kode_desa ~ '^[0-9]{10}$')

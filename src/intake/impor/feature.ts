@@ -15,6 +15,7 @@ import { doubtsWork, heldImporWork, leftImporWork, readImporWork } from './work.
 import { exportRegister } from './register/export-register.ts'
 import { answerImpor, chooseAsked } from './compare/answer-impor.ts'
 import { ANSWERS_JOB, followAnswers } from './compare/follow-answers.ts'
+import { closeAllAgreed } from './compare/close-agreed.ts'
 import { sortStored } from './compare/sort-stored.ts'
 import { confirmImpor } from './compare/confirm-impor.ts'
 
@@ -67,9 +68,14 @@ export const feature: Feature<{ impor: ImporDeps }, { impor: ImporDeps }> = {
       run: (isi) => runTakeBack(deps, sistem, isi),
     },
     'impor.beda': {
-      about: 'Closes or groups the differences of files that an earlier version left waiting.',
+      about:
+        'Closes the differences of files that the register no longer has, and groups those of an earlier version.',
       atStart: true,
-      run: () => sortStored(deps, sistem),
+      cron: '39 18 * * *',
+      async run() {
+        await sortStored(deps, sistem)
+        await closeAllAgreed(deps, sistem)
+      },
     },
     [ANOMALI_JOB]: {
       about: 'Opens and closes the anomalies of imported registers.',

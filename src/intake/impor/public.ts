@@ -58,7 +58,13 @@ export {
   MOST_EVENTS,
 } from './beda/look-beda.ts'
 export { aboutGroup, groupsWork } from './beda/look-groups.ts'
-export { findFileDeaths, type StoredBeda, undecidedGoneSql } from './compare/beda-store.ts'
+export {
+  findFileDeaths,
+  findNamedRecipients,
+  type StoredBeda,
+  undecidedGoneSql,
+} from './compare/beda-store.ts'
+export { closeAgreed } from './compare/close-agreed.ts'
 export type { Values } from './compare/beda.ts'
 export { listFields, WAITING } from './compare/field-states.ts'
 export { changeDwelling, isOfDwelling } from './register/dwelling.ts'

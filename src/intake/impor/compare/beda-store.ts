@@ -45,11 +45,15 @@ export type StoredBeda = Row & Content
 /** The differences `b` with their people `i`. */
 export const WITH_PEOPLE = sql`impor_beda b join individu i on i.individu_id = b.individu_id and i.kode_kabkota = b.kode_kabkota`
 
+const IS_STILL_THERE = sql`i.status_hidup = 'hidup' and i.kode_desa = b.kode_desa`
+
 /** It waits for an officer. What was recorded on the person's own page meanwhile needs no second word. */
 export const IS_OPEN = sql`(b.tenggat is not null and b.pengganti_id is null and (b.ditarik or case b.hal
   when 'ragu' then true
   when 'hidup' then i.status_hidup in ('meninggal', 'pindah')
   when 'diganti' then i.status_hidup in ('hidup', 'meninggal')
+  when 'pindah' then ${IS_STILL_THERE}
+  when 'absen' then ${IS_STILL_THERE}
   else i.status_hidup = 'hidup' end))`
 
 const MAY_BE_REPLACED = sql`hal in ('diganti', 'meninggal', 'pindah')`
@@ -166,13 +170,15 @@ export interface Outcome extends Pick<Row, 'kolom' | 'hasil'> {
   row: StoredBeda
 }
 
+/** Applying a difference makes the register agree with it, so a decision replaces `tak_beda`. */
 export async function saveOutcomes({ tx }: Act, list: readonly Outcome[]): Promise<void> {
   const alike = Map.groupBy(list, ({ kolom, hasil }) => JSON.stringify([kolom, hasil]))
   for (const own of alike.values()) {
     const { kolom, hasil } = own[0] ?? {}
     await sql`update impor_beda
       set kolom = ${JSON.stringify(kolom)}::jsonb ${hasil ? sql`, hasil = ${hasil}, tenggat = null` : sql``}
-      where beda_id = any (${own.map(({ row }) => row.beda_id)}::uuid[]) and tenggat is not null and ${inRegency(tx)}
+      where beda_id = any (${own.map(({ row }) => row.beda_id)}::uuid[]) and ${inRegency(tx)}
+        and (tenggat is not null or hasil = 'tak_beda')
         and beda_id::text || baris::text = any (${own.map(({ row }) => `${row.beda_id}${row.baris}`)}::text[])`.execute(
       tx,
     )
@@ -183,6 +189,18 @@ export async function saveOutcomes({ tx }: Act, list: readonly Outcome[]): Promi
 export async function saveStaying(act: Act, impor: Impor, people: readonly Beda['person'][]): Promise<void> {
   const list = people.map((person): Beda => ({ ...STAYS, baris: 0, person }))
   await insertBeda(act, impor, list, dueAfter(act.now, DUE_DAYS))
+}
+
+/** Makes work of people whom a file lacks, and ends what earlier files asked about those whom it has again. */
+export async function saveAbsent(
+  act: Act,
+  impor: Impor,
+  { absent, returned }: { absent: readonly Beda['person'][]; returned: readonly StoredBeda[] },
+): Promise<void> {
+  await putBehind(act, impor.impor_id, returned)
+  const said = { baris: 0, hal: 'absen', semula: { status: 'hidup' }, menjadi: { status: 'absen' } } as const
+  const list = absent.map((person): Beda => ({ ...said, person }))
+  if (list.length > 0) await insertBeda(act, impor, list, dueAfter(act.now, DUE_DAYS))
 }
 
 async function insertBeda(
@@ -364,11 +382,11 @@ export async function doubtGroup({ tx }: Act, impor_id: string, field: Field): P
     where impor_id = ${impor_id} and kolom ->> ${field}::text = 'sampel' and ${inRegency(tx)}`.execute(tx)
 }
 
-/** The people whom a file calls dead or gone (`hal`), while no officer has decided on it, or has recorded another village. */
+/** The people whom a file calls dead or gone, or lacks (`hal`), while no officer has decided on it, or has recorded another village. */
 export function undecidedGoneSql(kode_kabkota: string): RawBuilder<unknown> {
   return sql`select b.individu_id, b.hal from ${WITH_PEOPLE}
     where b.kode_kabkota = ${kode_kabkota} and i.kode_kabkota = ${kode_kabkota} and b.tenggat is not null
-      and b.pengganti_id is null and not b.ditarik and (b.hal = 'meninggal' or b.hal = 'pindah' and b.kode_desa = i.kode_desa)`
+      and b.pengganti_id is null and not b.ditarik and (b.hal = 'meninggal' or b.hal in ('pindah', 'absen') and b.kode_desa = i.kode_desa)`
 }
 
 /** What stored files say of these people's deaths, unless an officer has dismissed it. `hari` is the file's date. */
@@ -386,4 +404,21 @@ export async function findFileDeaths(
     hari: tanggal,
     tanggal_meninggal: menjadi.tanggal_meninggal ?? null,
   }))
+}
+
+/** By programme, the one of these people in whose row a file last brought it. Of one file's rows the first counts. */
+export async function findNamedRecipients(
+  act: Act,
+  individuIds: readonly string[],
+): Promise<Map<string, string>> {
+  const rows = await findBeda(
+    act,
+    sql`b.individu_id = any (${individuIds}::uuid[]) and b.hal = 'bantuan' and not b.ditarik order by b.baris desc`,
+  )
+  const oldestFirst = rows.toSorted((a, b) => a.tanggal.localeCompare(b.tanggal))
+  return new Map(
+    oldestFirst.flatMap(({ menjadi, individu_id }) =>
+      (menjadi.program ?? []).map((one) => [one, individu_id] as const),
+    ),
+  )
 }

@@ -9,7 +9,8 @@ export const WORK = [...APPLIED, 'pindah', 'hidup', 'sendiri', 'diganti'] as con
 
 /**
  * Storing itself completes a record (`lengkap`), notes aid (`bantuan`), and gives a new child to its parents (`anak`).
- * `tetap`: somebody stayed when the file was taken back. No page of the file shows that work.
+ * `tetap`: somebody stayed when the file was taken back. `absen`: the file lacks somebody whom its source had.
+ * No page of the file shows those two.
  */
 export type Hal =
   | (typeof WORK)[number]
@@ -20,6 +21,7 @@ export type Hal =
   | 'bantuan'
   | 'anak'
   | 'tetap'
+  | 'absen'
 
 export interface Values extends Partial<IndividuFakta>, Partial<Dwelling> {
   no_kk?: string | null

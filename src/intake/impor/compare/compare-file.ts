@@ -28,6 +28,7 @@ import {
   listBeside,
   listGone,
   toFamilyChange,
+  withoutRecordedMoves,
 } from './find-changes.ts'
 import { findParents } from './find-parents.ts'
 import { type Matches, matchPeople } from './match-people.ts'
@@ -147,7 +148,10 @@ async function compareGone(
 ): Promise<Beda[]> {
   const gone = new Map(known.filter(([row]) => isGone(row)))
   const misread = await findMisread(act, context.impor, [...gone.keys()])
-  return listGone(gone, context).map((one) => ({ ...one, isMisread: misread.has(one.person.individu_id) }))
+  return listGone(await withoutRecordedMoves(act, gone, context), context).map((one) => ({
+    ...one,
+    isMisread: misread.has(one.person.individu_id),
+  }))
 }
 
 /** A file of proposals itself corrects those whose proposal is still open. Of the others' health it shows nothing. */

@@ -1,5 +1,5 @@
 import type { Act } from '../../../platform/audit/act.ts'
-import { findFaktaBulk } from '../../../core/penduduk/open-individu.ts'
+import { findFaktaBulk, findVersionsBulk } from '../../../core/penduduk/open-individu.ts'
 import { readGone } from '../read/layout/extra-columns.ts'
 import { readDay } from '../read/layout/susunan.ts'
 import type { RowToStore } from '../read/facts.ts'
@@ -62,10 +62,30 @@ export function listGone(known: Known, { impor, extra, diedAt }: FileContext, ot
     const day = name && when !== null && when <= impor.tanggal && { [name]: when }
     const written = hal === 'pindah' && quoteMove(row.cells)
     const menjadi = { status, ...day }
-    return [
-      { baris: row.baris, hal, person, semula: { status: 'hidup' }, menjadi, ...(written && { written }) },
-    ]
+    // a family moves by one letter
+    const event = hal === 'pindah' && person.keluarga_id && { event: `${person.keluarga_id} ${status}` }
+    const said = { semula: { status: 'hidup' }, menjadi, ...event, ...(written && { written }) }
+    return [{ baris: row.baris, hal, person, ...said }]
   })
+}
+
+/** Without the rows that say that somebody has left a village which she has left in the register too. */
+export async function withoutRecordedMoves(
+  act: Act,
+  known: Known,
+  { extra }: FileContext,
+): Promise<(readonly [RowToStore, Registered])[]> {
+  const all = [...known]
+  const isElsewhere = ([row, person]: (typeof all)[number]): boolean =>
+    row.kode_desa !== person.kode_desa && readGone(row.cells, extra) !== 'meninggal' && isPlain([row, person])
+  const versionsOf = await findVersionsBulk(
+    act,
+    all.filter(isElsewhere).map(([, person]) => person.individu_id),
+  )
+  // a village in which she never lived may be where she has gone
+  const hasLivedThere = ([row, { individu_id }]: (typeof all)[number]): boolean =>
+    versionsOf.get(individu_id)?.some(({ kode_desa }) => kode_desa === row.kode_desa) === true
+  return all.filter((one) => !isElsewhere(one) || !hasLivedThere(one))
 }
 
 /** The first cell that speaks of a move in more than one word. */

@@ -6,7 +6,14 @@ import type { BatchContext } from '../store/store-batch.ts'
 import { type Beda, isWork } from './beda.ts'
 import { saveWork } from './beda-store.ts'
 import { compareFamilies, type Placement } from './compare-families.ts'
-import { findChanges, isPlain, listBeside, listGone, toFamilyChange } from './find-changes.ts'
+import {
+  findChanges,
+  isPlain,
+  listBeside,
+  listGone,
+  toFamilyChange,
+  withoutRecordedMoves,
+} from './find-changes.ts'
 import { matchPeople } from './match-people.ts'
 import type { Registered } from './registered.ts'
 import type { Matched } from '../store/match-rows.ts'
@@ -90,11 +97,12 @@ export async function noteGone(act: Act, rows: readonly RowToStore[], context: B
   const { impor } = context
   const { known, doubted } = await matchPeople(act, rows, { impor })
   const asked = impor.tujuan === 'register' ? await listBeside(act, 'ragu', doubted) : []
+  const here = await withoutRecordedMoves(act, known, context)
   await withScope(act, SCOPE.protected, async () => {
     const unknown = rows.filter((row) => !known.has(row) && row.read.nik_well_formed)
     const sealed = [...(await matchPeople(act, unknown, { impor })).known].filter(
       ([, one]) => one.nama_lengkap === null,
     )
-    await saveWork(act, impor, rows, [...listGone([...known, ...sealed], context), ...asked])
+    await saveWork(act, impor, rows, [...listGone([...here, ...sealed], context), ...asked])
   })
 }

@@ -154,7 +154,7 @@ function formatEffect(one: StoredBeda, { tahap, tujuan, peran }: Impor): string 
     return say('beda.akibat.bantuan_ikut')
   if (one.isUnsettled) return say('beda.akibat.bantuan_keluarga')
   if (hal === 'bantuan') return formatAidEffect(menjadi.program ?? [])
-  if (!isWork(hal)) return say(`beda.akibat.${hal}`, { nama: one.nama_lengkap ?? '' })
+  if (!isWork(hal)) return say([`beda.akibat.${hal}`], { nama: one.nama_lengkap ?? '' })
   if (one.tenggat !== null && !isOpen)
     return say(one.pengganti_id ? 'beda.hasil.diganti' : 'beda.hasil.selesai')
   const about = say(`beda.hal.${hal === 'kesehatan' ? 'data' : hal}`)

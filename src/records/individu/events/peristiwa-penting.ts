@@ -10,6 +10,7 @@ import { peristiwaCell, checkHomes } from '../../../core/penduduk/keluarga/at-ho
 import { findVersionsBulk } from '../../../core/penduduk/open-individu.ts'
 import { listChanges, tellChange } from '../../../core/kabar/tell-change.ts'
 import { NEIGHBOURS } from '../../../platform/db/protection.ts'
+import { closeAgreed } from '../../../intake/impor/public.ts'
 import type { Person } from '../open-person.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 
@@ -103,6 +104,7 @@ export async function recordPeristiwa(
   const sebelum = moved.flatMap((id) => before.get(id) ?? [])
   const sesudah = moved.flatMap((id) => after.get(id) ?? [])
   await insertPeristiwa(act, first, said, { sebelum, sesudah })
+  await closeAgreed(act, [...after.keys()])
   const keluarga_id = after.get(first.individu_id)?.keluarga_id
   if (keluarga_id) await checkHomes(act, [{ keluarga_id, kode_kabkota }])
   if (await isWorthTelling(act, first, said, { sebelum, sesudah }))
