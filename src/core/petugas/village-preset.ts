@@ -53,7 +53,7 @@ const WORK: ByRole = {
     operator_desa: ['buka_tahap_desa', 'temuan_desa', 'penerima_pergi', 'penerima_ganda', 'kabar', 'usul_berakhir'],
     verifikator: [
       'beda', 'beda_kolom', 'telaah', 'telaah_pasti', 'penerima_mirip', 'anomali', 'kematian', 'surat_keputusan',
-      'ubahan_ditolak', 'persetujuan_verifikator',
+      'ubahan_ditolak', 'persetujuan_verifikator', 'beda_absen', 'bantuan_pisah',
     ],
     admin_kabkota: ['impor_ditinggal', 'impor_dibaca', 'impor_ragu', 'impor_ditahan'],
   },

@@ -57,6 +57,7 @@ export {
   lookBeda,
   MOST_EVENTS,
 } from './beda/look-beda.ts'
+export { absentWork } from './beda/look-gone.ts'
 export { aboutGroup, groupsWork } from './beda/look-groups.ts'
 export {
   findFileDeaths,

@@ -51,6 +51,8 @@ import { isGone } from './mend/settle-left.ts'
 import { replaceHeld } from './store/held-files.ts'
 import { judgeWhole } from './susunan/judge-whole.ts'
 import { compareReadings, withdrawAttempts } from './store/replace-readings.ts'
+import { saveAbsent } from './compare/beda-store.ts'
+import { findAbsent } from './compare/find-absent.ts'
 import { groupSecondCards } from './compare/group-second-cards.ts'
 import { openCards } from './store/given-cards.ts'
 import { placeRegistered } from './susunan/find-homes.ts'
@@ -205,6 +207,7 @@ async function takeSteps(
   if (checked.tahap === 'ditinjau' || checked.tahap === 'disusun') return checked
   await storeRecords(run, checked, source, onProgress)
   const replaced = await compareReadings(run, checked, source)
+  const absences = await findAbsent(run, checked, source)
   await run.act(async (act) => {
     if (!(await markDone(act, begun))) return
     for (const [earlier, how] of replaced) await replaceHeld(act, earlier, how)
@@ -213,6 +216,7 @@ async function takeSteps(
     if (begun.tujuan !== 'register') return
     await openRegisterAnomali(act, checked)
     await groupSecondCards(act, begun.impor_id)
+    await saveAbsent(act, checked, absences)
     await enqueueRecipients(act, begun.impor_id, begun.kode_kabkota)
   })
   const done = await reread()

@@ -53,7 +53,7 @@ import { unpayableWork } from './aid/unpayable-work.ts'
 import { unansweredSpareWork, unansweredWork } from './unanswered-work.ts'
 import { decideBeda } from './beda/decide-beda.ts'
 import { decideKolom } from './beda/decide-kolom.ts'
-import { bedaWork, chooseBeda, groupsWork, lookBeda } from '../../intake/impor/public.ts'
+import { absentWork, bedaWork, chooseBeda, groupsWork, lookBeda } from '../../intake/impor/public.ts'
 import { recordAkomodasi } from './akomodasi/record-akomodasi.ts'
 import { encryptStored } from './encrypt-stored.ts'
 
@@ -133,6 +133,7 @@ export const feature: Feature<unknown, { alamat: string }> = {
     unansweredSpareWork,
     bedaWork,
     groupsWork,
+    absentWork,
   ],
   menu: [
     KEMATIAN_SECTION,

@@ -25,14 +25,31 @@ export async function createBeda(
   regency: Regency,
   hal: keyof typeof SECOND_ROWS,
 ): Promise<{ impor_id: string; beda_id: string }> {
+  return storeTwice(regency, (nik) =>
+    ['Tarsinah Beda,RT 1,Bogor', SECOND_ROWS[hal]].map((cells) => [`${nik},${cells}`]),
+  )
+}
+
+/** Stores two files, of which the second lacks somebody. */
+export function createAbsence(regency: Regency): Promise<{ impor_id: string; beda_id: string }> {
+  return storeTwice(regency, (nik) => {
+    const [stays, goes] = [`${nik},Warsinah Tetap`, `${nik.replace('0771', '0772')},Karsinah Absen`]
+    return [[stays, goes], [stays]].map((rows) => rows.map((row) => `${row},Dusun Absen ${serial},Bogor`))
+  })
+}
+
+async function storeTwice(
+  regency: Regency,
+  listFiles: (nik: string) => string[][],
+): Promise<{ impor_id: string; beda_id: string }> {
   serial += 1
   // no register is stored while another is being taken back
   const taken = await regency.testDb.owner.query('select impor_id from impor_tarik where selesai_at is null')
   for (const one of taken.rows) await runTakeBack(regency.setara, actor('sistem'), one)
   const deps = { ...regency.setara, wilayah: loadWilayah(), files: createImporFiles(regency.setara.db) }
   let impor_id = ''
-  for (const cells of ['Tarsinah Beda,RT 1,Bogor', SECOND_ROWS[hal]]) {
-    const text = `nik,nama_lengkap,alamat,tempat_lahir,kode_desa\n320101470771${String(serial + 10).repeat(2)},${cells},${DESA}\n`
+  for (const rows of listFiles(`320101470771${String(serial + 10).repeat(2)}`)) {
+    const text = `nik,nama_lengkap,alamat,tempat_lahir,kode_desa\n${rows.map((row) => `${row},${DESA}\n`).join('')}`
     const file = { chunks: Readable.from([Buffer.from(text)]), nama_berkas: 'warga.csv', asal: 'SIKS-NG' }
     const impor = await runImpor(deps, actor('agus'), { ...file, tujuan: 'register' })
     impor_id = impor.impor_id

@@ -3,6 +3,7 @@ import { randomUUID } from 'node:crypto'
 import type { clientOf } from '../office-client.ts'
 import { type Occasion, type Prepare, officerOf, giveAid, imporOf, storeRegister } from './occasion.ts'
 import { OFFICE_INPUTS, usualInputs } from './office-inputs.ts'
+import { createAbsence } from './second-file.ts'
 import { playerOf } from './walk.ts'
 import { officeActsOf } from '../../../src/core/perkara/office/declared.ts'
 import { ACTS } from '../../../src/main/assembly/features.ts'
@@ -134,6 +135,7 @@ export const WORK_ITEMS: Readonly<Record<string, Make>> = {
   bacaan: before('recordBacaan'),
   beda: before('decideBeda'),
   beda_kolom: before('decideKolom'),
+  beda_absen: ({ regency }) => createAbsence(regency),
   impor_ragu: before('answerImpor'),
   async impor_ditahan(at) {
     const held = `update impor set susunan = susunan || '{"ditahan": "tanya"}' where impor_id = $1`

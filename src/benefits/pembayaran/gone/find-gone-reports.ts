@@ -14,7 +14,8 @@ import { readDeathStatements, readPayerRemarks } from './read-sources.ts'
 
 /** A report that somebody has died or moved away, while the register still counts them as living here. */
 export interface GoneReport {
-  hal: 'meninggal' | 'pindah'
+  /** `absen`: a file of residents no longer has them, which may mean either. */
+  hal: 'meninggal' | 'pindah' | 'absen'
   /** Who must confirm it. `bantahan`: the person says that they live. `kasus`: the move waits only for open cases. */
   awaits: 'petugas_kedua' | 'desa' | 'verifikator' | 'kepala_opd' | 'daerah_tujuan' | 'kasus' | 'bantahan'
   /** A move that the office is recording. If a village saw these, whoever vanished without one would be known to hide. */
@@ -59,7 +60,8 @@ export function findGoneReportsOfRecords(
       const [root = id] = own
       if (!isOpenOf.has(root)) continue
       const all = own.flatMap((record) => byRecord.get(record) ?? [])
-      const report = all.find(({ hal }) => hal === 'meninggal') ?? (isOpenOf.get(root) ? all[0] : undefined)
+      const left = isOpenOf.get(root) ? (all.find(({ hal }) => hal === 'pindah') ?? all[0]) : undefined
+      const report = all.find(({ hal }) => hal === 'meninggal') ?? left
       if (!report) continue
       const isDenied = report.hal === 'meninggal' && disputed.has(root)
       reports.set(id, isDenied ? { hal: 'meninggal', awaits: 'bantahan' } : report)

@@ -15,6 +15,7 @@ import { formatRegistered, formatValues } from '../compare/tell-beda.ts'
 import { openNames } from '../mend/tell-ralat.ts'
 import { withoutDecided } from '../compare/field-states.ts'
 import { IS_GROUPED } from './groups.ts'
+import { lookAbsent, lookAbsentFiles, lookMoves } from './look-gone.ts'
 import { BEDA_PAGE, lookGroups } from './look-groups.ts'
 import { caresFor } from '../../../core/perkara/case-team.ts'
 
@@ -22,6 +23,9 @@ import { caresFor } from '../../../core/perkara/case-team.ts'
 export type EventRows = readonly [StoredBeda, ...StoredBeda[]]
 
 export const MOST_EVENTS = 50
+
+/** A group and the people whom a file lacks have tasks of their own. */
+const IS_ALONE = sql`not ${IS_GROUPED} and b.hal <> 'absen'`
 
 export const bedaWork: Work = defineWork('beda', {
   cost: { kind: 'berkas', class: 'task', unit: 'family', minutes: 1 },
@@ -31,7 +35,7 @@ export const bedaWork: Work = defineWork('beda', {
   waiting: (act) => sql`
     select distinct on (b.beda_id) b.tenggat as due, b.individu_id, ${`${BEDA_PAGE}?cari=`}::text || b.beda_id::text as href
     from ${WITH_PEOPLE}
-    where ${isWaiting(act)} and not ${IS_GROUPED} order by b.beda_id, b.baris`,
+    where ${isWaiting(act)} and ${IS_ALONE} order by b.beda_id, b.baris`,
 })
 
 /** Of somebody who was sealed since, a file has the place that she fled from. Her team gets a death, and what is to be undone. */
@@ -61,6 +65,8 @@ export async function findEvents(act: Act, condition: RawBuilder<unknown>): Prom
 }
 
 export const lookBeda: LookNoun = async (act, find) => {
+  const absent = Value.Check(Uuid, find) && (await lookAbsent(act, find))
+  if (absent) return absent
   const events = await describeEvents(act, find)
   const rows = events.map(({ first, who, before, after, effect }): Cell[] => [
     { text: who, href: `/petugas/individu/${first.individu_id}` },
@@ -89,13 +95,17 @@ export const lookBeda: LookNoun = async (act, find) => {
         text: say(rows.length > 1 ? 'beda.putuskan_ini' : 'beda.putuskan_satu'),
       },
     }
-  const groups = find === '' ? await lookGroups(act) : []
+  const groups = find === '' ? [...(await lookAbsentFiles(act)), ...(await lookGroups(act))] : []
+  const moves = await lookMoves(
+    act,
+    events.filter(({ first }) => first.hal === 'pindah' && !first.ditarik).map(({ event }) => event),
+  )
   // a task opens one event, which must not look like all that waits
   const others = Value.Check(Uuid, find)
     ? [{ title: say('beda.hanya_satu'), rows: [[{ text: say('beda.lihat_semua'), href: BEDA_PAGE }]] }]
     : []
   return {
-    sections: [{ title: say('beda.menunggu'), columns, rows, ...next }, ...groups, ...others],
+    sections: [{ title: say('beda.menunggu'), columns, rows, ...next }, ...moves, ...groups, ...others],
     hasMore: rows.length === MOST_EVENTS || groups.length > 0,
   }
 }
@@ -110,12 +120,13 @@ export const chooseBeda: FindChoices = async (act, _chosen, { cari } = {}) =>
 
 interface Described extends Record<'who' | 'before' | 'after' | 'effect', string> {
   first: StoredBeda
+  event: EventRows
 }
 
-/** An event's id or a name finds also what waits in a group. */
+/** An event's id or a name finds also what waits in a group. A file's id finds those whom it lacks. */
 function searchSql(find: string): RawBuilder<unknown> {
-  if (find === '') return sql`not ${IS_GROUPED}`
-  if (Value.Check(Uuid, find)) return sql`b.beda_id = ${find}`
+  if (find === '') return IS_ALONE
+  if (Value.Check(Uuid, find)) return sql`(b.beda_id = ${find} or b.impor_id = ${find} and b.hal = 'absen')`
   return sql`strpos(i.nama_norm, ${normalizeNama(find).norm}) > 0`
 }
 
@@ -150,6 +161,7 @@ async function describeEvents(act: Act, find: string): Promise<Described[]> {
     const applied = first.hal === 'meninggal' ? say('beda.hal.meninggal') : said
     return {
       first,
+      event: rows,
       who: rows.map((row) => row.nama_lengkap ?? say('catatan_bantuan.tanpa_nama')).join(', '),
       before: first.ditarik ? applied : list((row) => formatRegistered(row.semula)),
       after: `${said} (${source})`,
@@ -192,6 +204,7 @@ function formatEffect(rows: EventRows, jumlah: number): string {
   const [{ hal, semula, menjadi, bersama, isReplaced }] = rows
   if (hal === 'diganti') return say('beda.terap.diganti')
   const replaced = isReplaced ? [say('beda.terap.juga_diganti')] : []
+  if (hal === 'pindah' || hal === 'absen') return [say(`beda.terap.${hal}`), ...replaced].join(' ')
   if (!APPLIED.some((one) => one === hal))
     return [say('beda.terap.di_halaman', { hal: say([`beda.hal.${hal}`]) }), ...replaced].join(' ')
   const program = [...new Set(rows.flatMap(({ held }) => held?.program ?? []))]

@@ -26,7 +26,7 @@ export async function compareAid(
   const marks = new Map(known.map(([row]) => [row, readPrograms(row.cells, extra)]))
   const programsOf = await findPrograms(
     act,
-    known.filter(([row]) => events.has(row.baris) || marks.get(row)?.length),
+    known.filter(([row]) => events.has(row.baris) || marks.get(row)?.length).map(([, person]) => person),
   )
   const ranks = await findRanks(act, extra.has('desil') ? known.map(([, person]) => person) : [])
   const unsettled = new Set(
@@ -69,12 +69,15 @@ export async function compareAid(
   })
 }
 
-async function findPrograms(act: Act, known: Known): Promise<(person: Registered) => string[]> {
+type Holder = Pick<Registered, 'individu_id' | 'keluarga_id' | 'kode_kabkota'>
+
+/** The national programmes that each of these people, or her family, receives. */
+export async function findPrograms(
+  act: Act,
+  people: readonly Holder[],
+): Promise<(person: Holder) => string[]> {
   const programs = new Map<string | null, string[]>()
-  for (const [kode_kabkota, own] of Map.groupBy(
-    known.map(([, person]) => person),
-    (one) => one.kode_kabkota,
-  )) {
+  for (const [kode_kabkota, own] of Map.groupBy(people, (one) => one.kode_kabkota)) {
     const individuIds = own.map((one) => one.individu_id)
     const keluargaIds = [...new Set(own.flatMap((one) => one.keluarga_id ?? []))]
     for (const one of await findReceives(act, { kode_kabkota, individuIds, keluargaIds })) {

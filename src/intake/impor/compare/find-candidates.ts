@@ -192,7 +192,7 @@ export function isListForAid(impor: Impor): boolean {
   return impor.tujuan === 'usulan' || isListOfRecipients(impor)
 }
 
-export function isListOfRecipients({ susunan }: Impor): boolean {
+export function isListOfRecipients({ susunan }: Pick<Impor, 'susunan'>): boolean {
   return AID_COLUMNS.some((kolom) => kolom === susunan?.jawaban?.['daftar'])
 }
 
