@@ -53,7 +53,8 @@ import { unpayableWork } from './aid/unpayable-work.ts'
 import { unansweredSpareWork, unansweredWork } from './unanswered-work.ts'
 import { decideBeda } from './beda/decide-beda.ts'
 import { decideKolom } from './beda/decide-kolom.ts'
-import { absentWork, bedaWork, chooseBeda, groupsWork, lookBeda } from '../../intake/impor/public.ts'
+import { lookBedaWithSplits, splitsWork } from './beda/stored-splits.ts'
+import { absentWork, bedaWork, chooseBeda, groupsWork } from '../../intake/impor/public.ts'
 import { recordAkomodasi } from './akomodasi/record-akomodasi.ts'
 import { encryptStored } from './encrypt-stored.ts'
 
@@ -102,7 +103,7 @@ export const feature: Feature<unknown, { alamat: string }> = {
     decideBeda,
     decideKolom,
   ],
-  nouns: { individu: lookIndividu, beda: lookBeda },
+  nouns: { individu: lookIndividu, beda: lookBedaWithSplits },
   choices: {
     kunjungan_id: chooseVisit,
     // they are chosen on a list, so the act's own form does not ask for them
@@ -134,6 +135,7 @@ export const feature: Feature<unknown, { alamat: string }> = {
     bedaWork,
     groupsWork,
     absentWork,
+    splitsWork,
   ],
   menu: [
     KEMATIAN_SECTION,

@@ -11,7 +11,7 @@ import {
 import { followDesil } from '../ranking/copy-desil.ts'
 import type { Person } from '../open-person.ts'
 import { protectPeople } from '../protection/protect-people.ts'
-import { shareAid } from './share-aid.ts'
+import { findTakenAid, shareAid } from './share-aid.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { recordFamilyChange } from './family-changes.ts'
 
@@ -67,18 +67,25 @@ async function isProtectedKeluarga({ tx }: Act, keluarga_id: string, kode_kabkot
   return rows[0]?.isProtected === true
 }
 
-/** Gives a person a family of their own, whose head they are. It keeps their welfare rank, and the aid of the family that they leave. */
+/**
+ * Gives a person a family of their own, whose head they are. It keeps their welfare rank; for aid see `shareAid`.
+ * `along`: the members who are about to follow.
+ */
 export async function createOwnKeluarga(
   act: Act,
   person: Person,
   { keluarga_id, mulai, bukti }: Omit<Place, 'hubungan_keluarga'>,
+  along: readonly string[] = [],
 ): Promise<void> {
   const { individu_id, kode_desa, kode_kabkota } = person
   const asal_id = await findKeluarga(act, person)
+  const leaving = [...person.records, ...along]
+  const taken =
+    asal_id === null ? [] : await findTakenAid(act, { keluarga_id: asal_id, kode_kabkota }, leaving)
   await createKeluargaBulk(act, [{ keluarga_id, no_kk: null, kode_desa, sumber: 'petugas' }])
   const hubungan_keluarga = HUBUNGAN.kepala_keluarga
   await enterKeluarga(act, person, { keluarga_id, hubungan_keluarga, mulai, bukti }, true)
   // somebody without a family has a decile under their own id
   await followDesil(act, { individu_id, asal_id: asal_id ?? individu_id, keluarga_id, kode_kabkota })
-  if (asal_id !== null) await shareAid(act, { individu_id, asal_id, keluarga_id, kode_kabkota })
+  if (asal_id !== null) await shareAid(act, { individu_id, asal_id, keluarga_id, kode_kabkota, taken })
 }

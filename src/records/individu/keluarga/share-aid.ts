@@ -1,8 +1,12 @@
 import type { Act } from '../../../platform/audit/act.ts'
+import { isVillageRegister } from '../../../platform/db/installation/pihak.ts'
+import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 import { FROM_SPLIT } from '../../../core/kepesertaan/passed-on.ts'
 import { sql } from 'kysely'
-import { candidatesSql } from '../../../core/penduduk/penerima.ts'
-import { findAidWords } from '../../../core/kepesertaan/kepesertaan-store.ts'
+import { candidatesSql, findPenerima } from '../../../core/penduduk/penerima.ts'
+import { findAidWords, type NewKepesertaan } from '../../../core/kepesertaan/kepesertaan-store.ts'
+import { findMembers } from '../../../core/penduduk/keluarga/head-keluarga.ts'
+import { findNamedRecipients } from '../../../intake/impor/public.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
 import { noteKepesertaan } from '../../../core/kepesertaan/note-kepesertaan.ts'
@@ -13,6 +17,8 @@ interface Split {
   asal_id: string
   keluarga_id: string
   kode_kabkota: string
+  /** From `findTakenAid`, before anybody left. */
+  taken: readonly string[]
 }
 
 /**
@@ -24,6 +30,7 @@ export async function shareAid(act: Act, split: Split): Promise<void> {
   const { individu_id, asal_id, keluarga_id, kode_kabkota } = split
   // an unconfirmed account is not the first of two humans
   if (!act.luar.includes('kementerian') || act.actor.petugas_id === null || act.actor.isUnconfirmed) return
+  if (isVillageRegister(act)) return followPayee(act, split)
   // while an earlier change waits, the aid stands under the family before that
   const { rows: held } = await sql<Pick<Split, 'keluarga_id'>>`
     select keluarga_id from ${candidatesSql([], kode_kabkota)} a where individu_id = ${individu_id} and kode_kabkota = ${kode_kabkota}`.execute(
@@ -47,4 +54,52 @@ export async function shareAid(act: Act, split: Split): Promise<void> {
     }))
     await noteKepesertaan(act, { jenis: 'petugas', bundel_id, individu_id }, facts)
   }
+}
+
+/** A village decides no national aid, so its split makes no second recipient. The head confirms that the aid has gone along. */
+async function followPayee(act: Act, split: Split): Promise<void> {
+  const { individu_id, asal_id, keluarga_id, kode_kabkota, taken } = split
+  const said = { individu_id: null, sumber: 'petugas', tanggal_sumber: dateOf(act.now), kode_kabkota }
+  const facts = taken.flatMap((program): NewKepesertaan[] => [
+    {
+      ...said,
+      kepesertaan_id: uuidFrom(asal_id, keluarga_id, program),
+      program,
+      keluarga_id: asal_id,
+      status: 'berhenti',
+    },
+    {
+      ...said,
+      kepesertaan_id: uuidFrom(FROM_SPLIT, keluarga_id, program),
+      program,
+      keluarga_id,
+      status: 'ikut',
+    },
+  ])
+  await noteKepesertaan(act, { jenis: 'petugas', bundel_id: asal_id, individu_id }, facts)
+}
+
+/**
+ * In a village's own register, the family's recorded programmes whose payee is among those who leave. That is the member
+ * whom a list has named, and otherwise the family's own payee.
+ */
+export async function findTakenAid(
+  act: Act,
+  { keluarga_id, kode_kabkota }: Pick<Split, 'keluarga_id' | 'kode_kabkota'>,
+  leaving: readonly string[],
+): Promise<string[]> {
+  if (!isVillageRegister(act)) return []
+  // a member whose name is not printed keeps her aid too
+  return withScope(act, SCOPE.protected, async () => {
+    const words = await findAidWords(act, { kode_kabkota }, [keluarga_id])
+    const members = await findMembers(act, keluarga_id, kode_kabkota)
+    const named = await findNamedRecipients(
+      act,
+      members.map((one) => one.individu_id),
+    )
+    const payee = (await findPenerima(act, [keluarga_id])).get(keluarga_id)?.individu_id ?? ''
+    return words
+      .filter(({ status, program }) => status === 'ikut' && leaving.includes(named.get(program) ?? payee))
+      .map(({ program }) => program)
+  })
 }

@@ -26,7 +26,7 @@ export async function splitKeluarga(
   { anggota_ikut = [], ...place }: Split,
 ): Promise<void> {
   const along = await findAlong(act, person, anggota_ikut)
-  await createOwnKeluarga(act, person, place)
+  await createOwnKeluarga(act, person, place, [...along.keys()])
   for (const [individu_id, hubungan_keluarga] of along)
     await enterKeluarga(act, await findPerson(act, individu_id), { ...place, hubungan_keluarga })
 }
