@@ -7,14 +7,14 @@ import { OPERATOR_COMMANDS } from './operator-commands.ts'
 const READING = {
   'kolom-benar': {},
   desa: { nilai: 'KODE|NAMA' },
-  kata: { nilai: 'KOLOM:KATA=ARTI' },
-  lembar: { nilai: 'NAMA' },
+  kata: { nilai: 'KOLOM:KATA=ARTI', isList: true },
+  lembar: { nilai: 'NAMA', isList: true },
   tersembunyi: {},
   urutan: { nilai: 'hari|bulan' },
   'kk-turun': { nilai: 'ya|tidak' },
-  jawab: { nilai: 'PARAMETER=NILAI' },
+  jawab: { nilai: 'PARAMETER=NILAI', isList: true },
   json: {},
-}
+} as const
 
 /**
  * Every command, in the order of --help. To add one, add an entry here,

@@ -12,6 +12,8 @@ export interface CommandOption {
   nilai?: string
   fallback?: string
   wajib?: true
+  /** Its value is a list with semicolons, so giving it again adds to it. */
+  isList?: true
 }
 
 /** The input of a command: options as strings, switches as a set, positional arguments in order. */
@@ -54,7 +56,8 @@ export function readInput(command: Command, argv: string[], config: Config): Com
   const opsi = Object.entries(command.opsi ?? {})
   const parsed = parseStrictly(command, argv, config.bahasa)
   const options = opsi.map(([name, option]): [string, string | undefined] => {
-    const value = parsed.values[name]
+    const given = parsed.values[name]
+    const value = Array.isArray(given) ? given.join(';') : given
     return [name, typeof value === 'string' ? value : option.fallback]
   })
   const switches = opsi.filter(([name]) => parsed.values[name] === true).map(([name]) => name)
@@ -69,7 +72,11 @@ export function readInput(command: Command, argv: string[], config: Config): Com
 function parseStrictly(command: Command, argv: string[], bahasa: Config['bahasa']) {
   const bantuan: Message = ['terminal.galat.lihatBantuan', { nama: command.nama }]
   const entries = Object.entries(command.opsi ?? {}).map(
-    ([name, option]) => [name, { type: option.nilai === undefined ? 'boolean' : 'string' }] as const,
+    ([name, option]) =>
+      [
+        name,
+        { type: option.nilai === undefined ? 'boolean' : 'string', multiple: option.isList ?? false },
+      ] as const,
   )
   try {
     const parsed = parseArgs({ args: argv, allowPositionals: true, options: Object.fromEntries(entries) })
