@@ -12,7 +12,7 @@ interface Parts {
 }
 
 /** In "Jl. Kampung Baru 3" the word begins a street's name. */
-const NO_STREET = String.raw`\b(?<!\b(?:jl|jln|jalan|gg|gang)[ .]+(?:raya )?)`
+const NO_STREET = String.raw`\b(?<!\b(?:jl|jln|jalan|gg|gang)[ .]+)`
 const LABELLED =
   /\b(?:dusun|dsn|kampung|kp|kmp|lingkungan|lingk|dukuh|dk|banjar|br|jorong)\b[ .:]*(.+?)(?=[,;(]|\s+(?:rt|rw|no|nomor|jl|jalan|gg|gang)(?![a-z])|$)/i
 const HAMLET = new RegExp(NO_STREET + LABELLED.source, 'i')
