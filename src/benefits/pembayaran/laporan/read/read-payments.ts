@@ -1,5 +1,9 @@
 import type { Act } from '../../../../platform/audit/act.ts'
-import { readMonthCell, readIdentityCell } from '../../../../platform/lib/formats/table/cell-values.ts'
+import {
+  readCodeCell,
+  readMonthCell,
+  readIdentityCell,
+} from '../../../../platform/lib/formats/table/cell-values.ts'
 import type { Account } from '../../../../platform/lib/formats/table/table-account.ts'
 import type { TableQuestion } from '../../../../platform/lib/formats/table/table-question.ts'
 import { say } from '../../../../platform/lib/language.ts'
@@ -72,6 +76,9 @@ export async function readPayments(
     amend(cells, found) {
       noteFillerDays(cells, found, summary)
       amendUnpaidCells(cells, found)
+      // a temporary NIK finds nobody, so its row is named among the unknown, and the others are stored
+      const written = readCodeCell(found.cells.nik)
+      if (cells.nik === '' && written.length > 1 && !hasAccount(cells, known)) cells.nik = written
     },
     check: (row, fault) => checkPaymentRow(row, fault, known),
   }
@@ -113,6 +120,10 @@ const KINDS = {
   jumlah: 'number',
   jatuh_tempo: 'date',
 } as const
+
+function hasAccount(cells: Record<Column, string>, known: RowContext): boolean {
+  return Boolean(known.byAccount) && isTransferRow(cells, known) && readAccount(cells.nomor_rekening) !== ''
+}
 
 function quoteFiller({ filler }: PaymentRow): string[] {
   return filler === undefined ? [] : [say('tabel.pembayaran.tanggal_tertulis', { tertulis: filler })]
