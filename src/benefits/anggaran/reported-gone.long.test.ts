@@ -267,7 +267,7 @@ test('above 100 names the officer is told whom a bank has called dead, and the n
   await post('hendra', 'pembayaran/recordPembayaran', { berkas_pembayaran })
   await openByTwo(regency, made, 2)
   const page = await read('budi', `${pageOf(made)}&saring=dilaporkan`)
-  assert.match(page, /1 penerima dilaporkan meninggal atau pindah, dan belum dipastikan/)
+  assert.match(page, /1 penerima mungkin meninggal atau pindah: ada laporan yang belum dipastikan/)
   assert.match(page, /Warga Aaa .*Dilaporkan meninggal, menunggu dipastikan operator desa/)
   assert.doesNotMatch(page, /Warga Aab/)
   const { body } = await ask('budi', 'GET', roundOf(made, 'bank.csv'))

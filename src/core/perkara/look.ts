@@ -100,6 +100,8 @@ export interface Look {
   hasMore?: boolean
   /** Only links fill in its search text, so the page offers no search. */
   hasNoSearch?: true
+  /** Its rows link to their acts, which would find nothing without them. */
+  hasOwnActs?: true
   /** Choices that depend on this case, by field name: for example the visits that may prove a refusal. */
   choices?: Readonly<Record<string, readonly Choice[]>>
   /** Initial values of the fields. */

@@ -57,7 +57,8 @@ async function storeTwice(
     await resumeImpor(deps, actor('agus'), { ...impor, tahap: 'disimpan' })
   }
   const { rows } = await regency.testDb.owner.query(
-    'select impor_id, beda_id from impor_beda where impor_id = $1',
+    // a file also lacks the people of earlier calls
+    `select impor_id, beda_id from impor_beda where impor_id = $1 order by hal = 'absen'`,
     [impor_id],
   )
   return rows[0] ?? assert.fail('the second file differs in nothing')

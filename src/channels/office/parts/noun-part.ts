@@ -50,7 +50,7 @@ async function showNoun(
     [undefined, act.actor.peran].includes(takersOf(one, act.luar, act.actor.peran).kedua),
   )
   const typable = begun.filter((one) => !one.isFromRow && isTypable(one, deps))
-  const startable = await findStartable(act, deps, typable)
+  const startable = look.hasOwnActs ? [] : await findStartable(act, deps, typable)
   // a link to one thing searches for its id, which nobody should read
   const typed = Value.Check(Uuid, cari) ? '' : cari
   return {

@@ -94,6 +94,7 @@ export async function lookAbsent(act: Act, impor_id: string): Promise<Look | nul
   }
   return {
     hasNoSearch: true,
+    hasOwnActs: true,
     sections: [
       { title: say('tugas.beda_absen'), rows: [[say('beda.absen.petunjuk', { source })]], isWordy: true },
       {

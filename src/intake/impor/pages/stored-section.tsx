@@ -28,7 +28,7 @@ const PENDING: Readonly<Record<Exclude<Pending, 'desil'>, Awaiting>> = {
   },
   perubahan: {
     awaited: 'verifikator',
-    text: 'Ada laporan atau perubahan yang sudah diteruskan kepada verifikator, dan belum berlaku sebelum ia memutuskannya.',
+    text: 'Ada perubahan atau pertanyaan yang sudah diteruskan kepada verifikator, dan belum berlaku sebelum ia memutuskannya.',
   },
   ragu: {
     awaited: 'kepastian orangnya',
