@@ -21,6 +21,7 @@ import { hasPlace } from '../read/layout/susunan.ts'
 import { isStatusWord } from '../read/values/words.ts'
 import type { Column, ColumnContext } from './column.ts'
 import { findBirthParts } from './guess-birth-parts.ts'
+import { judgeDifficulty } from './guess-difficulties.ts'
 import { nameInGroups } from './guess-layout.ts'
 import { areCounts, findVillageColumn, isCount, namesRecipients, type PlaceKind } from './guess-unnamed.ts'
 import { findLikeness } from './guess-likeness.ts'
@@ -70,7 +71,7 @@ const WHO_AND_WHERE: readonly (Kolom | '')[] = ['nik', 'no_kk', 'nama_lengkap', 
 const MORE_VARIED = 1.25
 
 /** The surest first: a column keeps the first meaning that it gets. */
-const GUESSERS = [takeLayout, takeBirthParts, takeNamed, takeWeakNames, takeUnnamed]
+const GUESSERS = [takeLayout, takeBirthParts, takeDifficulties, takeNamed, takeWeakNames, takeUnnamed]
 
 /** Recognises the columns of a file by their names and by its first people. */
 export function guessColumns(layout: Layout, columns: readonly Column[], context: GuessContext): Taken {
@@ -165,6 +166,11 @@ function takeBirthParts(taken: Taken): void {
   const places = findBirthParts(taken.columns, nik, taken.context.thisYear)
   if (places.some((at) => taken.clues[at] !== '')) return
   for (const [n, at] of places.entries()) taken.take(at, BIRTH_PARTS[n] ?? '', 'nama_lain')
+}
+
+function takeDifficulties(taken: Taken): void {
+  for (const [n, column] of taken.columns.entries())
+    if (judgeDifficulty(column) === 'plain') taken.take(n, 'disabilitas', 'nama_lain', true)
 }
 
 function takeWeakNames(taken: Taken): void {

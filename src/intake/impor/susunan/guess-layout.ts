@@ -18,6 +18,7 @@ import type { Tujuan } from '../check/check-types.ts'
 import { findKolom, type Kolom, kolomOf } from '../../../core/table/vocabulary/column-names.ts'
 import type { Susunan } from '../read/layout/susunan.ts'
 import type { Column } from './column.ts'
+import { judgeDifficulty, listDifficultyCodes } from './guess-difficulties.ts'
 
 /** A list of relations is the wrong one when so many of the people other than heads can't be what it says. */
 const MANY_MISFITS = 1 / 4
@@ -81,13 +82,19 @@ function chooseRelations(
   return isClear ? lists[first < second ? 0 : 1] : null
 }
 
-/** The code lists to store with a file whose columns are read so. */
-export function listCodes(named: FoundLayout | null, kolom: Susunan['kolom']): NonNullable<Susunan['kode']> {
-  const lists = kolom.flatMap((one, n) => {
+/** The code lists to store with a file whose columns are read so. A question about a difficulty has one for when it is chosen. */
+export function listCodes(
+  named: FoundLayout | null,
+  kolom: Susunan['kolom'],
+  columns: readonly Column[],
+): NonNullable<Susunan['kode']> {
+  const lists = columns.flatMap((column, n): [number, NonNullable<Susunan['kode']>[number]][] => {
     const found = named?.columns[n]
-    return found?.codes && one !== '' && one === found.as
-      ? [[n, { kolom: one, daftar: found.codes }] as const]
-      : []
+    const read = kolom[n] ?? ''
+    const given = read && read === found?.as ? found.codes : undefined
+    const own = ['', 'disabilitas'].includes(read) && judgeDifficulty(column) && listDifficultyCodes(column)
+    if (own) return [[n, { kolom: 'disabilitas', daftar: { ...own, ...given } }]]
+    return read && given ? [[n, { kolom: read, daftar: given }]] : []
   })
   return Object.fromEntries(lists)
 }

@@ -7,6 +7,7 @@ import { readDisabilitas } from '../read/values/disability-words.ts'
 import { AID_COLUMNS, isAid, readAidMark, saysEnded } from '../../../core/table/vocabulary/mark-words.ts'
 import { CODED, isWordColumn } from '../read/values/word-columns.ts'
 import { type Column, MOST_OF } from './column.ts'
+import { judgeDifficulty } from './guess-difficulties.ts'
 
 /** What a column without a known heading may be. `isPlain`: nothing in its heading or cells leaves a doubt. */
 export interface Likeness {
@@ -41,6 +42,8 @@ export function findLikeness(
   const heading = words.join(' ')
   if (filled.length === 0 || COUNTED.test(heading)) return []
   const cells = [...new Set(filled)]
+  if (choices.includes('disabilitas') && judgeDifficulty({ judul, filled }))
+    return [{ kolom: 'disabilitas', isPlain: false }]
   const names = findNames<Kolom>(words, (run) =>
     DISABILITY.test(run) ? 'disabilitas' : findKolom(run) || findKolom(run.replace(/^nomor/, 'no')),
   )

@@ -76,7 +76,7 @@ export function guessSusunan(layout: Layout, sent: Sender, confirmed?: Susunan['
   })
   const kolom =
     confirmed ?? (sent.tujuan === 'desil' ? guessed.kolom : withFamilyNumber(guessed.kolom, columns))
-  const kode = listCodes(named, kolom)
+  const kode = listCodes(named, kolom, columns)
   const cellsOf = (one: Kolom) => decodeCells({ kolom, kode }, one, columns)
   const order = judgeOrder(listBirths(kolom, cellsOf), cellsOf('nik'), thisYear)
   const cards = judgeCards(cellsOf('no_kk'), cellsOf('hubungan_keluarga'))
