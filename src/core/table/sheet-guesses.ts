@@ -1,4 +1,5 @@
 import type { TableAnswers } from '../../platform/lib/formats/table/table-question.ts'
+import { isName } from './table-replace.ts'
 import { readOptionalCell } from '../penduduk/cells/cell.ts'
 import { isOnSheet } from './sheet-answers.ts'
 import { hasFinalStatus, isAboutAid, isVerdict, UNREAD } from './table-columns.ts'
@@ -13,6 +14,8 @@ import { wordReader } from './table-words.ts'
 
 const PROGRAM = 'program'
 const YEAR = 'tahun'
+/** Such a column names who has paid, and not the recipient. */
+export const OF_PAYER = /deb[ei]t|sumber|source|pengirim|sender/i
 
 /** Names the columns that a sheet reads by their cells alone. No guess names one that would stop aid, or set its amount or payee. */
 export function guessDoubted(chosen: Chosen): TableAnswers {
@@ -59,8 +62,11 @@ function nameByCells({ wanted, columns, answers }: Chosen): TableAnswers {
   const isReport = wanted.isStatusFinal === true
   const fits = (column: ReadColumn, name: string): boolean => {
     if (name === wanted.status?.column) return isReport
-    const isHarmless = name === 'nama' || name === 'nama_lengkap' || (isReport && !isVerdict(wanted, name))
-    return isHarmless && name !== 'no_kk' && holdsLike(column, name, wanted)
+    // a bank's remarks hardly repeat either
+    if (isName(name) && column.words.some(({ text }) => wanted.knowsRemark?.(text, column.judul)))
+      return false
+    const isHarmless = isName(name) || (isReport && !isVerdict(wanted, name))
+    return isHarmless && !OF_PAYER.test(column.judul) && name !== 'no_kk' && holdsLike(column, name, wanted)
   }
   const byName = Map.groupBy(open, (column) => column.doubts.find((name) => fits(column, name)))
   const guesses = [...byName].flatMap(([name, [first, second]]) => {

@@ -1,4 +1,4 @@
-import { readDateCell } from '../../platform/lib/formats/table/cell-values.ts'
+import { findMonth, readDateCell } from '../../platform/lib/formats/table/cell-values.ts'
 import type { RowResult, SheetField } from '../../platform/lib/formats/table/sheet.ts'
 import {
   askQuestion,
@@ -143,14 +143,27 @@ export function listDividing(columns: readonly ChosenColumn[]): ChosenColumn[] {
   )
 }
 
-/** Every row has a day, a score, a birthplace, or the key of a ward or a relation. A gap may be a verdict. */
+const WEEKDAY = /^(senin|selasa|rabu|kamis|jum.?at|sabtu|minggu|ahad)$/
+const OF_TIME = /^(hari|bulan|jam|pukul|pagi|siang|sore|malam|wib|wita|wit|dan|s\/?d)$/
+
+/** "Senin", "Kamis pagi", "Maret 2026", "Pukul 08.00". */
+export function namesTime(text: string): boolean {
+  const words = text.toLowerCase().match(/\p{L}[\p{L}'’]*/gu) ?? []
+  return (
+    words.length > 0 && words.every((word) => WEEKDAY.test(word) || OF_TIME.test(word) || findMonth(word) > 0)
+  )
+}
+
+/** Every row has a day or time, a score, a birthplace, or the key of a ward or a relation. A gap may be a verdict. */
 function statesBackground(column: ChosenColumn): boolean {
   const texts = listValues(column).map(({ text }) => text)
   if (isAboutList(column) || texts.includes('') || [column.judul, ...texts].some(speaksAgainst)) return false
   const heading = splitHeading(column.judul).join(' ')
   const table = /^(.+?)s? id$/.exec(heading)?.[1] ?? ''
   if (heading.endsWith(' lahir') || DESCRIBES.test(table) || table.includes('hubungan')) return true
-  return texts.every((text) => /^\d+[.,]\d+$/.test(text) || readDateCell(text, 'hari') !== null)
+  return texts.every(
+    (text) => /^\d+[.,]\d+$/.test(text) || readDateCell(text, 'hari') !== null || namesTime(text),
+  )
 }
 
 /** Its values differ only in the number of a ward or hamlet. */

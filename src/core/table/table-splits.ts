@@ -17,13 +17,8 @@ interface Splitting {
   isPage: boolean
   /** The door knows what this column is. It is asked only if it refuses a row. */
   isExplained(place: number): boolean
-  mustAnswer(place: number, refuses: boolean): boolean
   /** It may say that somebody gets nothing, in words that the door does not know. A page then asks without a default. */
   isDoubted(column: ChosenColumn): boolean
-  /** The values of a column for which the door holds rows. */
-  listHeld?(column: ChosenColumn): readonly Word[]
-  /** What else a value may say of its rows than whether they are read. */
-  meanings?: readonly TableChoice[]
 }
 
 export const ALL_ROWS = 'semua'
@@ -62,8 +57,8 @@ const WORD = /\p{L}{5}|\p{L} \p{L}/u
 const PHRASE = /\p{L} \p{Ll}+,? \p{Ll}/u
 
 /**
- * Asks which rows count, for each unread column that divides the list. With `mustAnswer` there is no default. Otherwise all rows are
- * read, but where being on the list `grants` something, not those that the column plainly refuses.
+ * Asks which rows count, for each unread column that divides the list. All rows are read, but where being on the list
+ * `grants` something, not those that the column plainly refuses.
  */
 export function askSplits(
   columns: readonly ChosenColumn[],
@@ -92,18 +87,17 @@ export function askSplits(
     const isPlain = door.grants && isPart(plain, column) && isAboutList(column)
     const usual = isPlain ? offerParts(column, 'tanpa', plain).nilai : ALL_ROWS
     const mayHold = refused.length > 0 || few.includes(one)
-    const isRequired = isDoubted || (mayHold && door.mustAnswer(column.place, refused.length > 0))
-    const held = door.listHeld?.(column) ?? []
+    const isRequired = isDoubted || (mayHold && door.isPage && door.grants)
     const question: Question = {
       tentang: 'baris',
       parameter,
       teks: say('tabel.tanya.saring', { judul: tellColumn(column) }),
       ...(door.isPage && { contoh: [quoteWords(column.words, MOST_QUOTED)] }),
-      pilihan: offerChoices(column, { parts, plain, refused, held }, door, said),
+      pilihan: offerChoices(column, { parts, plain, refused }, door, said),
       // a wrong answer leaves it open: the sender did not mean the default
       bawaan: said || isRequired ? null : usual,
     }
-    return said === BY_VALUE ? [question, ...askValues(column, door)] : [question]
+    return said === BY_VALUE ? [question, ...askValues(column)] : [question]
   })
 }
 
@@ -133,14 +127,11 @@ function isPart(words: readonly Word[], { rows }: SeenColumn): boolean {
   return words.length > 0 && sumRows(words) < rows
 }
 
-/**
- * Of more than two values a page offers no single one: leaving it out would let the others in unseen. Likewise any answer lets
- * held rows go on, so what is offered leaves out all of them.
- */
+/** Of more than two values a page offers no single one: leaving it out would let the others in unseen. */
 function offerChoices(
   column: SeenColumn,
-  { parts, plain, refused, held }: Record<'parts' | 'plain' | 'refused' | 'held', readonly Word[]>,
-  { isPage, meanings = [] }: Splitting,
+  { parts, plain, refused }: Record<'parts' | 'plain' | 'refused', readonly Word[]>,
+  { isPage }: Splitting,
   said: string | undefined,
 ): TableChoice[] {
   const isMany = parts.length !== 2 || listValues(column).length > 2 || column.isSample
@@ -151,19 +142,19 @@ function offerChoices(
     ...(isMany ? parts.map((part) => offerParts(column, 'hanya', [part])) : []),
   ]
   const label = say('tabel.saring.tiap')
-  const akibat = say(meanings.length > 0 ? 'tabel.saring.tiap_arti' : 'tabel.saring.tiap_baca')
+  const akibat = say('tabel.saring.tiap_baca')
   const choices = [
     { nilai: ALL_ROWS, label: say('tabel.saring.semua') },
     ...without(plain),
-    ...(held.length <= MOST_QUOTED ? without(held) : []),
-    ...without(refused).filter(({ nilai }) => held.length === 0 || nilai === said),
+    ...without(refused),
     ...singles.filter(({ nilai }) => !isPage || !isMany || nilai === said),
-    ...(isMany || meanings.length > 0 || said === BY_VALUE ? [{ nilai: BY_VALUE, label, akibat }] : []),
+    ...(isMany || said === BY_VALUE ? [{ nilai: BY_VALUE, label, akibat }] : []),
   ]
   return [...new Map(choices.map((one) => [one.nilai, one])).values()]
 }
 
-function askValues(column: ChosenColumn, { meanings = [] }: Splitting): Question[] {
+/** `meanings`: what else a value may say of its rows than whether they are read. */
+export function askValues(column: ChosenColumn, meanings: readonly TableChoice[] = []): Question[] {
   const judul = tellColumn(column)
   const ask = (key: string, teks: string): Question => ({
     tentang: 'baris',

@@ -4,7 +4,7 @@ import type { SheetField } from '../../../platform/lib/formats/table/sheet.ts'
 import type { TableAnswers } from '../../../platform/lib/formats/table/table-question.ts'
 import type { ChosenColumn } from '../../../platform/lib/formats/table/table-reading.ts'
 import { isMeasure, statesFact } from '../fact-columns.ts'
-import { mayBeAmount } from '../sheet-guesses.ts'
+import { mayBeAmount, OF_PAYER } from '../sheet-guesses.ts'
 import { listDividing } from '../sheet-values.ts'
 import { findLacking, hasFinalStatus, isAboutAid, isVerdict, listsPeople } from '../table-columns.ts'
 import { isRupiah, OF_BALANCE } from '../table-likeness.ts'
@@ -72,8 +72,9 @@ function doubtActValues(sheet: ShapedSheet, chosen: Chosen, fields: readonly She
     hasFinalStatus(wanted, columns) && (wanted.refusals?.inColumn(column.judul)(text) ?? false)
   // "0 kali" may say that nothing was collected
   const mayDecide = (one: ChosenColumn): boolean => isMeasure(one) || !statesFact(one)
+  const dividing = [...listDividing(columns).filter(mayDecide), ...columns.filter(mayBeStatus)]
   return doubtValues(sheet, {
-    dividing: [...listDividing(columns).filter(mayDecide), ...columns.filter(mayBeStatus)],
+    dividing: dividing.filter(({ judul }) => !OF_PAYER.test(judul)),
     fields,
     isAgainst,
     isUnderstood: ({ judul }, text) => wanted.knowsRemark?.(text, judul) ?? false,

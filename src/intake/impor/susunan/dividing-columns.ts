@@ -11,7 +11,8 @@ import { isAid, readAidMark, readPresence } from '../../../core/table/vocabulary
 import { listsGone } from '../read/doubt-rows.ts'
 import { listAnsweredColumns } from '../read/layout/sections.ts'
 import { isGranting } from '../read/layout/susunan.ts'
-import type { Asking } from './ask-impor.ts'
+import { RESULT_HEAD } from '../result.ts'
+import type { Asking } from './doubt.ts'
 import { listNamedAid, listNamingColumns, listProgramColumns } from './fill-program.ts'
 import { listColumns } from './fill-values.ts'
 
@@ -20,7 +21,7 @@ const MOST_OF_PROPOSALS = 4
 
 /** In a list that moves aid, the unread columns that may say who takes part. */
 export function listDividingColumns(asking: Asking): ChosenColumn[] {
-  const { susunan, tujuan, account } = asking
+  const { susunan, tujuan, account, layout } = asking
   const movesAid =
     tujuan === 'desil' || isGranting(susunan) || susunan.jenis || listAnsweredColumns(susunan).length > 0
   if (!movesAid) return []
@@ -28,13 +29,34 @@ export function listDividingColumns(asking: Asking): ChosenColumn[] {
   // another check asks about the rows of such a column that report nobody gone
   const isOfEvents = (one: ChosenColumn): boolean =>
     listsGone(susunan) && (describesEvent(one) || account.reporting?.includes(one.place) === true)
-  const unexplained = listDividing(listColumns(asking)).filter(
-    (one) => !naming.includes(one.place) && !statesFact(one) && !isOfEvents(one),
+  // a corrected result comes back with the columns that we wrote
+  const own = RESULT_HEAD.every((name, n) => layout.headings[n] === name)
+    ? [...RESULT_HEAD, 'tiket', 'lembar']
+    : []
+  const unexplained = listDividing(listColumns(asking).filter(({ judul }) => !own.includes(judul))).filter(
+    (one) =>
+      !naming.includes(one.place) &&
+      !statesFact(one) &&
+      !isOfEvents(one) &&
+      !namesHeads(one, asking) &&
+      !givesAlone(one, asking),
   )
   const dividing = unexplained.filter((one) => !namesOfficers(one, unexplained, asking))
   if (statesOnlyFacts(asking)) return dividing.filter(mayEndAid)
   if (tujuan !== 'usulan' || dividing.length <= MOST_OF_PROPOSALS) return dividing
   return dividing.filter((one) => isAboutList(one) || one.words.some(({ text }) => speaksAgainst(text)))
+}
+
+/** A second column of names, filled in every row. */
+function namesHeads({ place, filled, rows }: ChosenColumn, { layout }: Asking): boolean {
+  return layout.names[place] === 'nama_lengkap' && filled === rows
+}
+
+/** In a list of residents, only the answers about this column's values give or report anything. Its other values change nothing. */
+function givesAlone({ place }: ChosenColumn, { tujuan, susunan }: Asking): boolean {
+  if (tujuan !== 'register' || susunan.jenis || isGranting(susunan)) return false
+  const others = Object.entries(susunan.jawaban ?? {}).filter(([one]) => !one.startsWith(`saring.${place}.`))
+  return listAnsweredColumns({ ...susunan, jawaban: Object.fromEntries(others) }).length === 0
 }
 
 /** Standing on such a list gives nothing: each row's own cells say its decile, or its programmes. */

@@ -30,11 +30,11 @@ import { tellDesa, tellMeaning } from '../account/tell-account.ts'
 import { listsGone } from '../read/doubt-rows.ts'
 import { DAFTAR } from '../read/layout/sections.ts'
 import type { ImporRun } from '../store/impor-run.ts'
-import type { Impor } from '../store/impor-store.ts'
-import type { Asking } from './ask-impor.ts'
-import { PLAIN } from './ask-sections.ts'
+import type { Sender } from './guess-susunan.ts'
+import { type Asking, toAsking } from './doubt.ts'
+import { PLAIN } from '../list-kinds.ts'
 import { listDividingColumns } from './dividing-columns.ts'
-import { isCounted, toAsking } from './fill-sheet.ts'
+import { isCounted } from './fill-sheet.ts'
 import { findHamletColumns } from './find-hamlets.ts'
 import { hasSeenCard } from './find-homes.ts'
 import { recallAnswers } from './recall-answers.ts'
@@ -52,15 +52,11 @@ const BOTH_WARDS = /^(rt\W*)?\d{1,3}\W{1,3}rw\W*\d{1,3}$|^0\d{1,2} ?\/ ?0\d{1,2}
 const WARD = /^(r[tw]\W*\d{1,3}|0\d{1,2})$/i
 const IN_ADDRESS = /\p{L}.{0,200}\brt\W{0,3}\d{1,3}\D{1,6}\d/iu
 
-/** Reads a sheet with holds on the rows that its shape doubts. */
-export async function fillShapes(run: ImporRun, impor: Impor, said: Waiting): Promise<Waiting> {
-  const sender = { ...impor, wilayah: run.wilayah }
+/** Reads a sheet with holds on the rows that its shape doubts. Without a `run`, the register is not asked. */
+export async function fillShapes(run: ImporRun | null, sender: Sender, said: Waiting): Promise<Waiting> {
   const asking = toAsking(said, sender)
-  const holds = [
-    ...(await doubtVillage(run, asking)),
-    ...(await doubtCards(run, asking)),
-    ...doubtShapes(asking),
-  ]
+  const registered = run ? [...(await doubtVillage(run, asking)), ...(await doubtCards(run, asking))] : []
+  const holds = [...registered, ...doubtShapes(asking)]
   if (holds.length === 0) return said
   const jawaban = { ...said.susunan.jawaban, ...formatShapeHolds(holds) }
   const held = { ...said, susunan: { ...said.susunan, jawaban } }

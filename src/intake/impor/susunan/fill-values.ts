@@ -1,5 +1,9 @@
 import type { SheetField } from '../../../platform/lib/formats/table/sheet.ts'
-import { askQuestion, type Question } from '../../../platform/lib/formats/table/table-question.ts'
+import {
+  askQuestion,
+  type Question,
+  type TableChoice,
+} from '../../../platform/lib/formats/table/table-question.ts'
 import type { ChosenColumn } from '../../../platform/lib/formats/table/table-reading.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { listValueFields } from '../../../core/table/sheet-values.ts'
@@ -13,7 +17,7 @@ import { numberedParameter } from '../read/list-steps.ts'
 import { remarkFinder } from '../../../core/table/vocabulary/gone-remarks.ts'
 import { AID_COLUMNS, isAid } from '../../../core/table/vocabulary/mark-words.ts'
 import { refusalReader } from '../../../core/table/vocabulary/refused-remarks.ts'
-import type { Asking } from './ask-impor.ts'
+import type { Asking } from './doubt.ts'
 import { recallLeftOut } from '../../../core/table/checks/remember-checks.ts'
 import { hashWord } from '../../../core/table/table-words.ts'
 import { recallAnswers } from './recall-answers.ts'
@@ -22,8 +26,7 @@ import { listsGone } from '../read/doubt-rows.ts'
 /** A field for each value of the unread columns. The default of one that may hold its rows is empty. */
 export function fillValues(asking: Asking): SheetField[] {
   const { tujuan, susunan, account } = asking
-  const meanings = listMeanings(tujuan).map((nilai) => ({ nilai, label: tellMeaning(nilai, tujuan) }))
-  const door = { meanings, guess: valueGuesser(asking) }
+  const door = { meanings: offerMeanings(tujuan), guess: valueGuesser(asking) }
   const fields = listValueFields(listColumns(asking), door, susunan.jawaban)
   const isStaying = ({ parameter, word }: SheetField): boolean =>
     susunan.jawaban?.[parameter] === LIVES_HERE ||
@@ -42,8 +45,10 @@ function offerStaying(field: SheetField, { susunan }: Asking): SheetField {
   return { ...field, ...askQuestion({ ...field, pilihan, bawaan: '' }, susunan.jawaban) }
 }
 
-function listMeanings(tujuan: Asking['tujuan']): readonly string[] {
-  return { usulan: AID_COLUMNS, register: ['meninggal', 'pindah', ...AID_COLUMNS], desil: [] }[tujuan]
+/** What else a value may say of its rows than whether they take part. */
+export function offerMeanings(tujuan: Asking['tujuan']): TableChoice[] {
+  const all = { usulan: AID_COLUMNS, register: ['meninggal', 'pindah', ...AID_COLUMNS], desil: [] }[tujuan]
+  return all.map((nilai) => ({ nilai, label: tellMeaning(nilai, tujuan) }))
 }
 
 /** With a mark on those that are read in place of another. */

@@ -1,8 +1,9 @@
 import type { ChosenColumn } from '../../../platform/lib/formats/table/table-reading.ts'
 import { sampleColumns } from '../../../core/table/checks/pair-columns.ts'
+import { namesTime } from '../../../core/table/sheet-values.ts'
 import { isAddress } from '../../../core/table/table-relatives.ts'
 import { findPlaceKind } from '../../../core/table/table-titles.ts'
-import type { Asking } from './ask-impor.ts'
+import type { Asking } from './doubt.ts'
 
 /** The columns that may hold the hamlets which a list lacks. Many hamlets are named like a village elsewhere in the regency. */
 export function findHamletColumns(asking: Asking): ChosenColumn[] {
@@ -12,10 +13,15 @@ export function findHamletColumns(asking: Asking): ChosenColumn[] {
     const { place, sebagai, judul, words } = column
     if (sebagai === 'nama_desa') return guess.clues[place] === 'isi' && !areVillagesBorneOut(asking)
     const isOpen = sebagai === '' && !layout.names[place] && !guess.isOthers[place]
-    const isText = words.length > 1 && words.every(({ text }) => /\p{L}{3}/u.test(text))
+    const isText = words.length > 1 && words.every(({ text }) => mayBeHamlet(text))
     if (!isOpen || !isText || guess.clues[place] === 'layout' || /^alamat|status/i.test(judul)) return false
     return namesHamlets(column) || isSharedBesideAddress(column, asking)
   })
+}
+
+/** A form's key, such as `uuid:3f2a…` or `submitted_via_web`, is no name. */
+function mayBeHamlet(text: string): boolean {
+  return /\p{L}{3}/u.test(text) && !/\d\p{L}+\d|\p{L}_\p{L}|^uuid|:\/\//u.test(text) && !namesTime(text)
 }
 
 /** Every name is a village's, in a district that issued some of the list's NIKs. */
