@@ -23,6 +23,7 @@ export function checkLetter(
   const line = (state: SheetCheck['state'], text: string): SheetCheck => ({
     state,
     text,
+    holdsFile: true,
     fields: [{ ...field, label: teks }],
   })
   const typed = field.jawaban?.trim() ?? ''

@@ -6,7 +6,7 @@ import type { Reading } from '../table-reading.ts'
 import { RowTally } from '../table-tally.ts'
 import { type SheetWalk, UNREAD_SHEET, walkTable } from '../table-walk.ts'
 import { createRowChecks } from './act-checks.ts'
-import { hasFinalStatus, sayColumn } from '../table-columns.ts'
+import { hasFinalStatus, sayColumn, listColumns } from '../table-columns.ts'
 import { listShapeChecks, noteRecalled } from './list-shape-checks.ts'
 import { recallLeftOut } from './remember-checks.ts'
 import { listRowChecks } from './list-row-checks.ts'
@@ -55,7 +55,7 @@ export async function checkSheet(
   const refusals = failure && wanted.refusals
   const sheet = { columns, answers, failure, refusals, label: (name: string) => sayColumn(wanted, name) }
   const lines = [
-    ...listRowChecks(checked, reading),
+    ...listRowChecks(checked, { columns, answers, takesCards: listColumns(wanted).includes('no_kk') }),
     ...checkStatuses(reading),
     ...listShapeChecks(checked, sheet),
     ...noteRecalled(recallLeftOut(recalled, columns), sheet),

@@ -13,12 +13,14 @@ import { listReplacements } from '../table-replace.ts'
 import { askRival } from '../table-rivals.ts'
 import { hashWord } from '../table-words.ts'
 import { offerReadingAs } from './offer-reading.ts'
-import { holdsNikList, isNoCard } from './pair-columns.ts'
+import { holdsNikList, isNoCard, mayBeCard } from './pair-columns.ts'
 import { CHECK, type Checked, DISMISSED, type Hold, isDismissed } from './row-checks.ts'
 
 interface Read {
   columns: readonly ChosenColumn[]
   answers: TableAnswers
+  /** Its door has a column for family cards. */
+  takesCards: boolean
 }
 
 /** The lines for what `RowChecks` has found. An answered line stays, so that its answer can be changed. */
@@ -78,7 +80,7 @@ function checkColumns({ unread }: Checked, read: Read): SheetCheck[] {
     .map(({ place, jumlah, row }): SheetCheck => {
       const state = isDismissed(place, answers) ? 'lulus' : 'gagal'
       const text = say('periksa_lembar.nomor.kolom', { jumlah, judul: nameColumn(place, columns), state })
-      const buttons = state === 'gagal' ? offerAsNik(place, columns) : []
+      const buttons = state === 'gagal' ? [...offerAsNik(place, columns), ...offerAsCard(place, read)] : []
       return { state, text, row, column: place, fields: [offerNumbers(place, read)], buttons }
     })
   const replacing = listReplacements(answers)
@@ -98,6 +100,14 @@ function offerAsNik(place: number, columns: readonly ChosenColumn[]): SheetButto
   // "NIK KK" is often the card
   if (/kk\b/i.test(column.judul) && !column.words.some(({ text }) => isNoCard(text))) return []
   return [offerReadingAs(column, 'nik', 'NIK')]
+}
+
+/** OpenSID's list of recipients has their cards under "No. Peserta". */
+function offerAsCard(place: number, { columns, takesCards }: Read): SheetButton[] {
+  const column = columns.find((one) => one.place === place)
+  if (!column || !takesCards || columns.some(({ sebagai }) => sebagai === 'no_kk')) return []
+  const isOfCards = column.words.every(({ text }) => text === '' || mayBeCard(text))
+  return isOfCards ? [offerReadingAs(column, 'no_kk', say('tabel.kolom.no_kk'))] : []
 }
 
 /** A column of nothing but numbers may also be read in place of the one that is. */

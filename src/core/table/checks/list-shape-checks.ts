@@ -74,8 +74,9 @@ export function listShapeChecks(checked: Checked, sheet: HeldSheet): SheetCheck[
 function checkTwice({ twice }: Checked, { columns, answers }: HeldSheet): SheetCheck[] {
   const nik = columns.find(({ sebagai }) => sebagai === 'nik')
   if (!twice || !nik) return []
-  const said = answers[SHAPE_ANSWER.twice] || 'belum'
-  const buttons = ['no_kk', 'nik']
+  const meanings = ['no_kk', 'nik']
+  const said = meanings.find((hal) => hal === answers[SHAPE_ANSWER.twice]) ?? 'belum'
+  const buttons = meanings
     .filter((hal) => hal !== said)
     .map((hal) => ({ label: say('periksa_lembar.sama.jawab', { hal }), sets: { [SHAPE_ANSWER.twice]: hal } }))
   const text = say('periksa_lembar.sama', { jumlah: twice.jumlah, hal: said })

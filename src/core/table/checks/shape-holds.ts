@@ -6,7 +6,7 @@ import { isOneName, mayBeCard } from './pair-columns.ts'
 
 // A sheet notes its doubts among the answers, so that every later pass over the file holds the same rows.
 
-/** Only a page sends this. A reading without it has none of these checks, and keeps its rows. */
+/** An officer's reading has this. One without it has none of these checks, and keeps its rows. */
 export const SHAPE_CHECKS = { 'periksa.bentuk': 'tahan' } as const
 
 /** The parameters that answer them. */

@@ -1,5 +1,4 @@
 import type { SheetCheck } from '../../../platform/lib/formats/table/sheet.ts'
-import type { Question } from '../../../platform/lib/formats/table/table-question.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { checkLetter } from '../../../core/table/checks/check-letter.ts'
 import { offerDismissal } from '../../../core/table/checks/list-row-checks.ts'
@@ -43,16 +42,7 @@ export function formatUnaided({ account: { granted, unaided, isWhole, rows }, su
   return say('periksa_lembar.penerima', { hal, jumlah: unaided.jumlah }) + sample
 }
 
-/** An open question while the count differs. Its only choice is the right count, so the wrong one is no answer. */
-export function askCount(read: Read): Question[] {
-  const nilai = String(read.account.granted ?? 0)
-  return checkCount(read)
-    .filter(({ state }) => state === 'gagal')
-    .map(({ text }) => ({
-      tentang: 'baris',
-      parameter: CHECK.count,
-      teks: text,
-      pilihan: [{ nilai, label: nilai }],
-      bawaan: null,
-    }))
+/** Does the covering letter give another count? */
+export function isMiscounted(read: Read): boolean {
+  return checkCount(read).some(({ state }) => state === 'gagal')
 }

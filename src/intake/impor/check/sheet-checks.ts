@@ -5,30 +5,25 @@ import { listRowChecks, offerDismissal } from '../../../core/table/checks/list-r
 import { CHECK } from '../../../core/table/checks/row-checks.ts'
 import { askPlace, tellColumn } from '../../../core/table/table-choose.ts'
 import { UNREAD } from '../../../core/table/table-columns.ts'
-import type { Account } from '../account/account.ts'
+import { type Account, findRow } from '../account/account.ts'
 import type { Waiting } from '../account/survey-file.ts'
 import { isDay, listOpenDays } from '../read/check-rows.ts'
 import { columnLabel } from '../../../core/table/vocabulary/column-names.ts'
 import type { Susunan } from '../read/layout/susunan.ts'
 import type { Verdicts } from '../sheet/verdict.ts'
-import type { ImporRun } from '../store/impor-run.ts'
-import type { Impor } from '../store/impor-store.ts'
 import { lacksVillage } from '../susunan/propose-susunan.ts'
-import { findRow } from '../susunan/sheet-fields.ts'
 import { checkCount, checkUnaided, formatUnaided } from './check-count.ts'
-import { checkWhole } from './check-whole.ts'
 import { countRows, type Rows } from './guard.ts'
 
-/** The checks under an import's sheet. `verdicts`: of the rows around those that are shown. */
-export async function listSheetChecks(
-  run: ImporRun,
-  impor: Impor,
+/** The checks of an import's rows. `verdicts`: of those around the ones that a page shows. `ofWhole`: about whom the list lacks. */
+export function listSheetChecks(
   waiting: Waiting,
-  verdicts: Verdicts,
-): Promise<SheetCheck[]> {
-  const { account, columns, susunan, kamus } = waiting
+  verdicts: Verdicts = new Map(),
+  ofWhole: readonly SheetCheck[] = [],
+): SheetCheck[] {
+  const { account, columns, susunan } = waiting
   const ofRows = account.checked
-    ? listRowChecks(account.checked, { columns, answers: susunan.jawaban ?? {} })
+    ? listRowChecks(account.checked, { columns, answers: susunan.jawaban ?? {}, takesCards: true })
     : []
   const sample = account.isWhole ? '' : ` ${say('tabel.sebagian', { jumlah: account.rows.isi ?? 0 })}`
   return [
@@ -37,7 +32,7 @@ export async function listSheetChecks(
     ...checkTaken(waiting, verdicts),
     ...checkDeaths(waiting),
     ...checkStaying(account, susunan),
-    ...(verdicts.size > 0 ? await checkWhole(run, { ...impor, susunan, kamus }, account) : []),
+    ...ofWhole,
     ...checkUnaided(waiting),
     ...checkCount(waiting),
   ]

@@ -93,6 +93,10 @@ export interface SheetCheck {
   text: string
   /** It stands above the sheet, as every failed check does: overlooked, it could move the wrong people's aid. */
   isAbove?: boolean
+  /** No row can be blamed, so nothing is stored while it fails. */
+  holdsFile?: true
+  /** The typed fields elsewhere on the sheet that answer it. */
+  parameters?: readonly string[]
   /** The first row, or the column, that it is about. */
   row?: RowAt
   column?: number
