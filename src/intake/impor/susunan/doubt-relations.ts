@@ -1,5 +1,6 @@
 import { headingKey } from '../../../platform/lib/formats/table/table-head.ts'
-import type { TableChoice, Question } from '../../../platform/lib/formats/table/table-question.ts'
+import type { TableChoice } from '../../../platform/lib/formats/table/table-question.ts'
+import { say } from '../../../platform/lib/language.ts'
 import { sayCount } from '../../../platform/lib/formats/table/table-account.ts'
 import {
   hubunganReader,
@@ -10,8 +11,8 @@ import { HUBUNGAN, tellHubungan } from '../../../core/penduduk/keluarga/keluarga
 import { readBirth, readNikBirth } from '../read/values/birth-cell.ts'
 import type { Kolom } from '../../../core/table/vocabulary/column-names.ts'
 import { hubunganOf } from '../read/facts.ts'
-import { isKnownColumn } from './ask-columns.ts'
-import type { Asking } from './ask-impor.ts'
+import { isKnownColumn } from './doubt-columns.ts'
+import { type Asking, type Doubt, placeBeside } from './doubt.ts'
 
 /** One of the file's first people. `jenis_kelamin`: 1 a man, 2 a woman, else unknown. */
 interface Member {
@@ -34,41 +35,48 @@ const MOST_MISFITS = 1 / 3
 const MEMBERS = 5
 const MARRIED: readonly number[] = [HUBUNGAN.suami, HUBUNGAN.istri, HUBUNGAN.menantu]
 
-/**
- * Asks which list the numbers of relations follow, with one family as each list reads it. There is a default only while
- * sexes and ages agree with it, and then for a known column, for a list that an officer has confirmed, or for a program.
- */
-export function askRelations(asking: Asking): Question[] {
-  const { susunan, kamus, isProgram } = asking
+/** Which list the numbers of relations follow, with one family as each list reads it. The one with fewer impossible spouses is guessed. */
+export function doubtRelations(asking: Asking): Doubt[] {
+  const { susunan, kamus, proposed = asking } = asking
   const at = susunan.kolom.indexOf('hubungan_keluarga')
   if (at < 0 || susunan.kode?.[at]?.kolom === 'hubungan_keluarga') return []
   const people = listPeople(asking)
   if (!people.some(({ code }) => UNLIKE_CODE.test(code))) return []
-  const { married, misfits } = judge(people, kamus)
-  const isDoubtful = kamus === 'siak' && isOfHouseholds(asking)
-  const isKnown = (kamus === 'siak' && isKnownColumn(asking, at)) || susunan.dipastikan?.includes('kamus')
-  const fits = misfits <= married * MOST_MISFITS
+  const isSure = judgeList(asking, people, kamus) === 'sure'
+  const more = judge(people, 'siak').misfits - judge(people, 'dtks').misfits
+  const isDtks = more === 0 ? kamus === 'dtks' || isOfHouseholds(asking) : more > 0
+  const bawaan = isSure ? kamus : isDtks ? 'dtks' : 'siak'
   const part =
     people.length < (asking.account.rows.isi ?? 0) ? `Di ${sayCount(people.length)} baris pertama: ` : ''
+  const { label, contoh = [] } = offer(kamus, people, part)
+  const text = say('isi_lembar.kamus', { label, contoh: `"${contoh.join('; ')}"` })
   return [
     {
       tentang: 'kamus',
       parameter: 'kamus',
       teks: 'Hubungan keluarga ditulis dengan angka. Daftar mana yang dipakai berkas ini?',
       pilihan: (['siak', 'dtks'] as const).map((list) => offer(list, people, part)),
-      bawaan: fits && (isKnown || (isProgram && !isDoubtful)) ? kamus : null,
+      ...placeBeside(asking, 'kamus', 'hubungan_keluarga'),
+      bawaan,
+      guess: bawaan === kamus ? null : bawaan,
+      certainty: judgeList(asking, people, proposed.kamus),
+      line: isSure ? undefined : { state: 'catatan', text, column: at },
     },
   ]
 }
 
-/** The same for a sheet, which fills in the list with fewer impossible spouses. */
-export function fillRelations(asking: Asking): Question[] {
-  return askRelations(asking).map((one) => {
-    const people = listPeople(asking)
-    const more = judge(people, 'siak').misfits - judge(people, 'dtks').misfits
-    const isDtks = more === 0 ? asking.kamus === 'dtks' || isOfHouseholds(asking) : more > 0
-    return { ...one, bawaan: one.bawaan ?? (isDtks ? 'dtks' : 'siak') }
-  })
+/** Sexes and ages must agree with a list. It is sure for a known column, or once an officer has confirmed it. */
+function judgeList(
+  asking: Asking,
+  people: readonly Member[],
+  list: RelationCodes,
+): Required<Doubt>['certainty'] {
+  const { kolom, dipastikan } = asking.susunan
+  const { married, misfits } = judge(people, list)
+  if (misfits > married * MOST_MISFITS) return 'unsure'
+  const isKnown = list === 'siak' && isKnownColumn(asking, kolom.indexOf('hubungan_keluarga'))
+  if (isKnown || dipastikan?.includes('kamus')) return 'sure'
+  return list === 'siak' && isOfHouseholds(asking) ? 'unsure' : 'likely'
 }
 
 /** A head of household (KRT) is a word of the DTKS. */

@@ -1,7 +1,6 @@
 import { headingKey } from '../../../platform/lib/formats/table/table-head.ts'
 import type { Word } from '../../../platform/lib/formats/table/table-reading.ts'
 import { sayCount } from '../../../platform/lib/formats/table/table-account.ts'
-import type { Question } from '../../../platform/lib/formats/table/table-question.ts'
 import { readDesilCell } from '../../../core/penduduk/desil.ts'
 import { UNREAD } from '../../../core/table/table-columns.ts'
 import { readOptionalCell } from '../../../core/penduduk/cells/cell.ts'
@@ -11,7 +10,8 @@ import { hasUnreadColumns } from '../account/account.ts'
 import { findKolom, HARMFUL } from '../../../core/table/vocabulary/column-names.ts'
 import { readDisabilitas } from '../read/values/disability-words.ts'
 import { readPresence } from '../../../core/table/vocabulary/mark-words.ts'
-import type { Asking } from './ask-impor.ts'
+import type { Asking, Doubt } from './doubt.ts'
+import { judgeDifficulty } from './guess-difficulties.ts'
 import { withOwnTitles } from '../../../platform/lib/words/village-wording.ts'
 
 interface Meaning {
@@ -79,16 +79,13 @@ const MEANINGS: Readonly<Record<(typeof HARMFUL)[number], Meaning>> = {
   },
 }
 
-/**
- * Asks about each guessed column that says who is dead or gone, gives a disability, or ranks a family. A program gets
- * a default where the column changes nothing, or where heading and cells leave no doubt.
- */
-export function askColumns(asking: Asking): Question[] {
-  const { columns, guess, isProgram } = asking
-  return columns.flatMap((column, n): Question[] => {
+/** Each guessed column that says who is dead or gone, gives a disability, or ranks a family. It is likely where it changes nothing, or heading and cells agree. */
+export function doubtColumns(asking: Asking): Doubt[] {
+  const { columns, guess } = asking
+  return columns.flatMap((column, n): Doubt[] => {
     const { sebagai, judul, words, isSample } = column
     const kolom = HARMFUL.find((one) => one === sebagai)
-    if (!kolom || isSettled(asking, n) || (!isProgram && isIdleGuess(asking, n))) return []
+    if (!kolom || isSettled(asking, n) || isIdleGuess(asking, n)) return []
     const { means, acts, tell } = MEANINGS[kolom]
     const counts = words.filter(({ text }) => acts(readOptionalCell(text)))
     const isClear = (counts.length === 0 && !isSample) || guess.clues[n] === 'mirip'
@@ -96,12 +93,12 @@ export function askColumns(asking: Asking): Question[] {
       { nilai: kolom, label: means, akibat: noteSample(tell(counts), column) },
       { nilai: UNREAD, label: 'Hal lain, atau tentang orang lain: jangan dibaca' },
     ])
-    const isSafe = isProgram && (isClear || isPlain(MEANINGS[kolom], judul, counts))
-    return [{ ...question, bawaan: isSafe ? kolom : null }]
+    const isLikely = isClear || isPlain(MEANINGS[kolom], judul, counts)
+    return [{ ...question, certainty: isLikely ? 'likely' : 'unsure' }]
   })
 }
 
-/** A column that was guessed to say who is dead or gone, and says it of nobody. A page does not ask, so it is not confirmed either. */
+/** A column that was guessed to say who is dead or gone, and says it of nobody. Nobody is asked, so it is not confirmed either. */
 export function isIdleGuess({ columns, guess, susunan }: Waiting, n: number): boolean {
   const { sebagai, words = [], isSample } = columns[n] ?? {}
   if (isSample || (sebagai !== 'status_dasar' && sebagai !== 'tanggal_meninggal')) return false
@@ -127,6 +124,7 @@ function isSettled(asking: Asking, n: number): boolean {
 export function isKnownColumn({ guess, susunan, layout, account }: Asking, n: number): boolean {
   const { clues, columns } = guess
   const kolom = susunan.kolom[n]
+  if (kolom === 'disabilitas' && columns[n] && judgeDifficulty(columns[n]) === 'plain') return true
   if (clues[n] === 'layout') return guess.named?.columns[n]?.as === kolom
   const judul = layout.headings[n]?.trim() ?? ''
   if (clues[n] !== 'nama_sendiri' || findKolom(judul) !== kolom) return false
