@@ -1,24 +1,19 @@
 import { isDeepStrictEqual } from 'node:util'
-import {
-  askQuestion,
-  type Question,
-  type TableAnswers,
-} from '../../../platform/lib/formats/table/table-question.ts'
+import type { TableAnswers } from '../../../platform/lib/formats/table/table-question.ts'
 import { SHAPE_CHECKS, withoutShapeHolds } from '../../../core/table/checks/shape-holds.ts'
 import { withValues } from '../../../core/table/sheet-values.ts'
 import { surveyFile, type Waiting } from '../account/survey-file.ts'
 import type { Layout } from '../read/layout/lay-out.ts'
-import { DAFTAR } from '../read/layout/sections.ts'
+import type { Susunan } from '../read/layout/susunan.ts'
 import { applyAnswers } from './apply-answers.ts'
-import { withoutAssumed } from './ask-assumed.ts'
-import type { Asking } from './ask-impor.ts'
-import { fillRelations } from './ask-relations.ts'
-import { PLAIN } from './ask-sections.ts'
+import { type Asking, toAsking, withGuesses } from './doubt.ts'
+import { doubtFamilies } from './doubt-families.ts'
+import { doubtList } from './doubt-list.ts'
+import { doubtRelations } from './doubt-relations.ts'
+import { doubtSections } from './doubt-sections.ts'
 import { listDoubtedColumns } from './fill-columns.ts'
 import { fillEmpty } from './fill-empty.ts'
-import { fillFamilies } from './fill-families.ts'
 import { fillHeadMarks } from './fill-head-marks.ts'
-import { fillList } from './fill-list.ts'
 import { withProgramColumn } from './fill-program.ts'
 import { fillHeads, fillTwins } from './fill-twins.ts'
 import { fillNumbered, fillValues } from './fill-values.ts'
@@ -26,15 +21,10 @@ import { fillVillage } from './fill-village.ts'
 import type { Sender } from './guess-susunan.ts'
 import type { Confirmed } from './susunan-store.ts'
 
-/** A file as its sheet reads it with these answers. The defaults that were taken for a program are nobody's word. */
+/** A file as its sheet reads it with these answers, also one that an earlier version has read. */
 export function answerSheet(answers: TableAnswers, { susunan, kamus }: Confirmed, layout: Layout): Confirmed {
-  const said = Object.entries(susunan.jawaban ?? {}).filter(([one]) => !susunan.terlewat?.includes(one))
-  const own = {
-    ...withoutAssumed(susunan),
-    jawaban: { ...Object.fromEntries(said), ...SHAPE_CHECKS },
-    terlewat: [],
-    ditampilkan: true,
-  }
+  const own = { ...withoutAssumed(susunan), menahan: true, tanpa_tanda: true, ditampilkan: true }
+  own.jawaban = { ...own.jawaban, ...SHAPE_CHECKS }
   const read = applyAnswers(withProgramColumn(answers), { susunan: own, kamus }, layout)
   return {
     ...read,
@@ -42,14 +32,24 @@ export function answerSheet(answers: TableAnswers, { susunan, kamus }: Confirmed
   }
 }
 
+/** What an earlier version assumed for a program is nobody's word. */
+function withoutAssumed(stored: Susunan): Susunan {
+  const {
+    diandaikan: _assumed,
+    per_baris: _byRow,
+    ditahan: _held,
+    baris_ditahan: _rows,
+    terlewat = [],
+    ...susunan
+  } = stored
+  const said = Object.entries(susunan.jawaban ?? {}).filter(([one]) => !terlewat.includes(one))
+  return { ...susunan, jawaban: Object.fromEntries(said) }
+}
+
 function withoutEmpty(answers: TableAnswers = {}): TableAnswers {
   return Object.fromEntries(
     Object.entries(answers).filter(([one, said]) => said || !one.startsWith('saring.')),
   )
-}
-
-export function toAsking(waiting: Waiting, { tujuan, kode_wilayah, tanggal, wilayah }: Sender): Asking {
-  return { ...waiting, tujuan, kode_wilayah, tanggal, wilayah, isProgram: false }
 }
 
 /**
@@ -85,37 +85,18 @@ function guessColumns(asking: Asking): TableAnswers {
   }
 }
 
-/** Without the defaults that the reader has anyway: each change costs a pass over the file. */
 function guessList(asking: Asking): TableAnswers {
-  const isLeftToSheet = asking.susunan.jawaban?.[DAFTAR] === ''
-  const list = fillList(asking).filter(
-    (one) => one.parameter !== DAFTAR || isLeftToSheet || one.bawaan !== PLAIN[asking.tujuan],
-  )
-  const relations = fillRelations(asking).filter(({ bawaan }) => bawaan !== asking.kamus)
-  return {
-    ...withDefaults(asking, [...list, ...relations, ...fillNumbered(asking)]),
-    ...fillVillage(asking),
-    ...fillHeads(asking),
-  }
+  const numbered = fillNumbered(asking).map((one) => ({ ...one, guess: one.bawaan }))
+  const doubts = [...doubtList(asking), ...doubtSections(asking), ...doubtRelations(asking), ...numbered]
+  return { ...withGuesses(asking, doubts), ...fillVillage(asking), ...fillHeads(asking) }
 }
 
 function guessRows(asking: Asking): TableAnswers {
-  const families = fillFamilies(asking).filter(
-    ({ bawaan }) => !['tidak', 'sendiri', 'tetap'].includes(bawaan ?? ''),
-  )
-  return withoutEmpty(withValues(withDefaults(asking, families), fillValues(asking)))
-}
-
-function withDefaults({ susunan: { jawaban } }: Asking, fields: readonly Question[]): TableAnswers {
-  const unsaid = fields.filter((one) => one.bawaan && askQuestion(one, jawaban).jawaban === null)
-  return {
-    ...jawaban,
-    ...Object.fromEntries(unsaid.map(({ parameter, bawaan }) => [parameter, bawaan ?? ''])),
-  }
+  return withoutEmpty(withValues(withGuesses(asking, doubtFamilies(asking)), fillValues(asking)))
 }
 
 /** For the office's layout: the reading as it was proposed wherever the sender has left a doubtful guess untouched. */
-export function withoutUntouched(asking: Asking): Waiting {
+export function withoutUntouched(asking: Asking): Asking {
   const { susunan, proposed = asking } = asking
   const [kolom, jawaban] = [[...susunan.kolom], { ...susunan.jawaban }]
   for (const { column, doubt, filled } of listDoubtedColumns(asking)) {
@@ -124,7 +105,7 @@ export function withoutUntouched(asking: Asking): Waiting {
     kolom[column.place] = column.sebagai
     delete jawaban[doubt.parameter]
   }
-  const isGuessed = fillRelations({ ...asking, kamus: proposed.kamus })[0]?.bawaan === asking.kamus
+  const isGuessed = doubtRelations({ ...asking, kamus: proposed.kamus })[0]?.bawaan === asking.kamus
   if (isGuessed) delete jawaban['kamus']
   return {
     ...asking,

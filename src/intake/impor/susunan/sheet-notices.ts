@@ -7,25 +7,22 @@ import { readOptionalCell, saysNone } from '../../../core/penduduk/cells/cell.ts
 import { formatValues } from '../../../core/table/sheet-values.ts'
 import { quoteWords, sumRows, tellColumn } from '../../../core/table/table-choose.ts'
 import { formatNote } from '../../../core/table/table-row-notes.ts'
-import { tellMeaning, tellSection } from '../account/tell-account.ts'
-import { GUARD } from '../read/guard-answers.ts'
 import { columnLabel, findKolom, PLACES, RECEIVED } from '../../../core/table/vocabulary/column-names.ts'
 import { DAFTAR } from '../read/layout/sections.ts'
 import { titleOf } from '../read/layout/sheet-rows.ts'
 import { isGone, readTitle } from '../read/layout/titles.ts'
 import { AID_COLUMNS, isAid, readAidMark } from '../../../core/table/vocabulary/mark-words.ts'
 import { splitPrograms } from '../read/values/received-programs.ts'
-import type { Asking } from './ask-impor.ts'
-import { askRelations } from './ask-relations.ts'
-import { askDaftar, askSections, PLAIN, suggest } from './ask-sections.ts'
+import type { Asking } from './doubt.ts'
+import { PLAIN } from '../list-kinds.ts'
+import { doubtList, suggest } from './doubt-list.ts'
 import { checkHeldWords, listHeldWords } from './check-held-words.ts'
 import { isMostly } from './column.ts'
 import { isAboutAid, listDoubtedColumns } from './fill-columns.ts'
-import { fillList } from './fill-list.ts'
 import { isMeasure } from '../../../core/table/fact-columns.ts'
 import { checkUnknownVillages, noteHamletTitles, noteOtherVillage } from './note-places.ts'
 import { offerUnreadColumns, type UnreadOffer } from './offer-unread.ts'
-import { findRow, listProgramFields } from './sheet-fields.ts'
+import { listDoubts, listProgramFields } from './sheet-fields.ts'
 import { listValues } from '../../../core/table/table-splits.ts'
 import type { ChosenColumn } from '../../../platform/lib/formats/table/table-reading.ts'
 import { isAddress } from '../../../core/table/table-relatives.ts'
@@ -44,19 +41,18 @@ export function listSheetNotices(asking: Asking): SheetCheck[] {
     checkHeldWords,
     checkUnknownVillages,
     noteWords,
-    noteKind,
     noteOtherVillage,
     noteEnded,
     noteMoveDays,
     noteProgram,
     noteUnknownPrograms,
     noteColumns,
-    noteSections,
     noteNotes,
   ]
-  const notes = [noteInsured, noteMeasures, noteFamilies, noteHamletTitles]
+  const notes = [noteInsured, noteMeasures, noteHamletTitles]
   return [
     ...warnings.flatMap((note) => note(asking)).map((one): SheetCheck => ({ state: 'perhatikan', ...one })),
+    ...listDoubts(asking).flatMap(({ line }) => line ?? []),
     ...notes.flatMap((note) => note(asking)).map((one): SheetCheck => ({ state: 'catatan', ...one })),
   ]
 }
@@ -77,7 +73,7 @@ function noteMeasures({ tujuan, columns }: Asking): Notice[] {
 function noteProgram(asking: Asking): Notice[] {
   const { susunan, tujuan } = asking
   if (tujuan !== 'usulan' || proposesByRow(susunan)) return []
-  const daftar = susunan.jawaban?.[DAFTAR] || fillList(asking)[0]?.bawaan
+  const daftar = susunan.jawaban?.[DAFTAR] || doubtList(asking)[0]?.bawaan
   const program = [...new Set(listSheetAid(asking).flat())].map(columnLabel).join(', ')
   if (daftar !== PLAIN.usulan) return []
   return program ? [{ text: say('isi_lembar.tanpa_program', { program }) }] : noteOtherAid(asking)
@@ -115,21 +111,11 @@ function noteOtherAid({ layout, susunan }: Asking): Notice[] {
   return [{ text, isAbove: true, list: { label: say('isi_lembar.program_sendiri'), items } }]
 }
 
-function noteKind(asking: Asking): Notice[] {
-  const { susunan, tujuan } = asking
-  const [doubt] = askDaftar(asking)
-  const likely = doubt?.pilihan[0]
-  const isPlain =
-    (susunan.jawaban?.[DAFTAR] || PLAIN[tujuan]) === PLAIN[tujuan] && fillList(asking)[0]?.bawaan !== null
-  if (tujuan !== 'register' || susunan.jenis || !isPlain || doubt?.bawaan !== null || !likely) return []
-  return [{ text: say('isi_lembar.jenis', { jenis: likely.label }) }]
-}
-
 /** Where a list whose title sets it aside, or names no programme that it gives, may belong instead. */
 function noteEnded(asking: Asking): Notice[] {
   const { susunan, tujuan } = asking
   if (tujuan !== 'register' || susunan.jenis === 'pergi' || listsGone(susunan)) return []
-  const isUnnamed = susunan.jenis === 'penerima' && fillList(asking)[0]?.bawaan === null
+  const isUnnamed = susunan.jenis === 'penerima' && doubtList(asking)[0]?.bawaan === null
   const isOpen = isUnnamed && !susunan.jawaban?.[DAFTAR]
   const isSetAside = susunan.hanya_arsip || suggest(asking).subject === 'lewati'
   // without a title, nothing suggests that this aid has ended
@@ -233,56 +219,6 @@ function joinGuesses(notices: readonly Notice[], { susunan }: Asking): Notice[] 
   const text = guesses.map((one) => one.text).join(' ')
   const joined = { ...first, text, isAbove: guesses.some(({ isAbove }) => isAbove) }
   return [joined, ...notices.filter((one) => !guesses.includes(one))]
-}
-
-function noteFamilies(asking: Asking): Notice[] {
-  const { kolom, jawaban = {} } = asking.susunan
-  const column = kolom.indexOf('hubungan_keluarga')
-  const lists = askRelations(asking)
-    .flatMap(({ bawaan, pilihan }) => (bawaan === null ? pilihan : []))
-    .filter(({ nilai }) => nilai === asking.kamus)
-    .map(({ label, contoh = [] }) => ({
-      text: say('isi_lembar.kamus', { label, contoh: contoh.join('; ') }),
-      column,
-    }))
-  const fillers = Object.keys(jawaban)
-    .filter((one) => /^pengisi\.\d+$/.test(one) && jawaban[one] === 'ya')
-    .map((one) => ({
-      text: say('isi_lembar.pengisi.dibaca'),
-      row: findRow(Number(one.split('.')[1]), asking),
-    }))
-  return [
-    ...lists,
-    ...fillers,
-    ...(jawaban[GUARD.alone] === 'ikut' ? [{ text: say('isi_lembar.ikut_kepala'), column }] : []),
-    ...(jawaban[GUARD.husbands] === 'kosong' ? [{ text: say('isi_lembar.dua_suami'), column }] : []),
-  ]
-}
-
-/** A section that waits is red. One that the sender has released needs no warning. */
-function noteSections(asking: Asking): Notice[] {
-  const { account, tujuan, susunan } = asking
-  const doubts = askSections(asking).filter(({ bawaan }) => bawaan === null || bawaan === 'tunggu')
-  const held = fillList(asking).filter(({ bawaan }) => bawaan === 'tunggu')
-  return (account.doubts?.sections ?? []).flatMap((one): Notice | [] => {
-    const isOwn = ({ parameter }: { parameter: string }): boolean => parameter === one.parameter
-    const waits = susunan.jawaban?.[one.parameter] === 'tunggu' && one.jumlah > 0
-    if (!waits && !doubts.some(isOwn)) return []
-    const tempat = one.baris > 0 ? `${tellSection(account, one)} ("${one.text}")` : tellSection(account, one)
-    const text = say('isi_lembar.bagian.dibaca', {
-      jumlah: one.jumlah,
-      tempat,
-      arti: tellMeaning(one.meaning, tujuan),
-    })
-    const row = { sheet: Number(one.parameter.split('.')[2] ?? 0), baris: one.baris || 1 }
-    if (!waits) return { state: held.some(isOwn) ? 'lulus' : 'perhatikan', text, row }
-    const titled = tujuan === 'register' && isGone(one.subject) ? [one.subject] : []
-    const buttons = [...titled, 'lewati', 'ikut'].map((meaning) => ({
-      label: tellMeaning(meaning, tujuan),
-      sets: { [one.parameter]: meaning },
-    }))
-    return { state: 'gagal', text, row, buttons }
-  })
 }
 
 function noteNotes({ account, susunan }: Asking): Notice[] {
