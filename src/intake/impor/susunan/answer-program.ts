@@ -1,23 +1,32 @@
 import { type Static, Type } from 'typebox'
-import type { Actor } from '../../../platform/db/transaction.ts'
 import {
   isOpenQuestion,
   type TableQuestion,
   TableQuestionSchema,
 } from '../../../platform/lib/formats/table/table-question.ts'
-import type { ImporRun } from '../store/impor-run.ts'
-import { getImpor, type Impor } from '../store/impor-store.ts'
-import type { Waiting } from '../account/survey-file.ts'
-import { arrangeImpor, openWaiting, readKept } from './arrange-impor.ts'
-import { askImpor } from './ask-impor.ts'
-import { ACCEPTS } from './ask-program.ts'
+import type { Account } from '../account/account.ts'
+import { findAccount } from '../account/account-store.ts'
+import { listChecks, readSheet } from '../sheet/read-sheet.ts'
 import { isUnconfirmed } from '../store/held-files.ts'
-import { askHeld } from './ask-assumed.ts'
+import type { ImporRun } from '../store/impor-run.ts'
+import type { Impor } from '../store/impor-store.ts'
+import { readKept } from './arrange-impor.ts'
+import { askProgram } from './ask-program.ts'
+import type { Asking } from './doubt.ts'
+import { answerSheet } from './fill-sheet.ts'
 
-/** A waiting file with a program's questions. */
+/** A file's sheet, as a program is told it. */
 export interface Asked {
-  waiting: Waiting
+  waiting: Asking
   questions: readonly TableQuestion[]
+  /** The lines under the sheet that hold nothing. */
+  warnings: readonly string[]
+}
+
+export function askSheet(waiting: Asking): Asked {
+  const checks = listChecks(waiting, { tahap: 'disusun' })
+  const told = checks.filter(({ state, isAbove }) => state !== 'gagal' && (state !== 'lulus' || isAbove))
+  return { waiting, questions: askProgram(waiting, checks), warnings: told.map(({ text }) => text) }
 }
 
 /** What the API and `--json` say about a file that waits. */
@@ -32,7 +41,7 @@ export const AskedSchema = Type.Object({
   }),
 })
 
-export function describeAsked({ waiting, questions }: Asked): Static<typeof AskedSchema> {
+export function describeAsked({ waiting, questions }: Omit<Asked, 'warnings'>): Static<typeof AskedSchema> {
   const { layout, guess, susunan } = waiting
   return {
     dikenali: guess.named?.layout.name ?? null,
@@ -45,33 +54,19 @@ export function describeAsked({ waiting, questions }: Asked): Static<typeof Aske
   }
 }
 
-/** The questions of a waiting import. `acceptsColumns` answers the one about its columns as a whole, and no other. */
-export async function findAsked(run: ImporRun, impor: Impor, acceptsColumns = false): Promise<Asked> {
-  const waiting = await openWaiting(run, impor)
-  const questions = askImpor(waiting, { ...impor, wilayah: run.wilayah, isProgram: true }).map((one) =>
-    acceptsColumns && one.parameter === ACCEPTS ? { ...one, jawaban: 'ya' } : one,
-  )
-  return { waiting, questions }
+/** The sheet of a stored file. `checked`: what its check has just found. */
+export async function findAsked(run: ImporRun, impor: Impor, checked?: Account): Promise<Asked> {
+  const found = checked ?? (await run.act((act) => findAccount(act, impor))) ?? undefined
+  const said = await readKept(run, impor, (stored, layout) => answerSheet({}, stored, layout), found)
+  const read = await readSheet(run, impor, said)
+  // only the check compares every NIK with the register
+  const held = { ...read.account.held, ...(found?.held?.nik && { nik: found.held.nik }) }
+  return askSheet({ ...read, account: { ...read.account, held } })
 }
 
-/** The questions for which a file's aid waits. They quote the file, so they are not stored. */
+/** The open questions of a file whose proposals an earlier version has held. They quote the file, so they are not stored. */
 export async function findAssumed(run: ImporRun, impor: Impor): Promise<TableQuestion[]> {
   if (!isUnconfirmed(impor) || impor.dihapus_pada !== null) return []
-  return askHeld(await readKept(run, impor), { ...impor, wilayah: run.wilayah })
-}
-
-/** Lets a waiting import go on when its program has confirmed it and left nothing open. Else `asked` says what is. */
-export async function acceptColumns(
-  run: ImporRun,
-  actor: Actor,
-  impor: Impor,
-  acceptsColumns = false,
-): Promise<{ impor: Impor; asked: Asked | null }> {
-  if (impor.tahap !== 'disusun') return { impor, asked: null }
-  const asked = await findAsked(run, impor, acceptsColumns)
-  if (!acceptsColumns || asked.questions.some(isOpenQuestion)) return { impor, asked }
-  const { waiting } = asked
-  const susunan = { ...waiting.susunan, tanya: false, ragu: false }
-  await arrangeImpor(run, actor, impor, { ...waiting, susunan }, true)
-  return { impor: await run.act((act) => getImpor(act, impor.impor_id)), asked: null }
+  const susunan = impor.susunan && { ...impor.susunan, ragu: false }
+  return (await findAsked(run, { ...impor, susunan })).questions.filter(isOpenQuestion)
 }

@@ -1,5 +1,6 @@
 import type { TableAnswers } from '../../../platform/lib/formats/table/table-question.ts'
 import { wordKey } from '../../../core/penduduk/cells/cell.ts'
+import { withButtons } from '../../../core/table/checks/ask-checks.ts'
 import { keepPeopleWhole } from '../../../core/table/checks/pair-columns.ts'
 import { chooseColumns } from '../../../core/table/table-choose.ts'
 import { KOLOM } from '../../../core/table/vocabulary/column-names.ts'
@@ -11,7 +12,7 @@ import type { Confirmed } from './susunan-store.ts'
 
 /** The parameters of all questions. A request's others are ignored, so they never make a file another import. */
 const PARAMETER =
-  /^(?:(?:kolom|periksa|saring|kata|lembar|baris|keterangan|bagian|pengisi)\.[\w.-]{1,600}|lembar|tersembunyi|kk_turun|bulan_dulu|kode_desa|kamus|dicoret|tanpa_kk|dua_suami|arsip|daftar|rentang\.\d{1,4}(?:\.\d{1,9}){2}\.[a-z_]{1,20}|semua\.kepala(?:\.\d{1,4})?|kepala_kolom\.\d{1,4}|nik_lain)$/
+  /^(?:(?:jawab|kolom|periksa|saring|kata|lembar|baris|keterangan|bagian|pengisi)\.[\w.-]{1,600}|lembar|tersembunyi|kk_turun|bulan_dulu|kode_desa|kamus|dicoret|tanpa_kk|dua_suami|arsip|daftar|rentang\.\d{1,4}(?:\.\d{1,9}){2}\.[a-z_]{1,20}|semua\.kepala(?:\.\d{1,4})?|kepala_kolom\.\d{1,4}|nik_lain)$/
 
 export function isAnswer(parameter: string): boolean {
   return PARAMETER.test(parameter)
@@ -19,7 +20,7 @@ export function isAnswer(parameter: string): boolean {
 
 /** The answers among the fields of a form or the parameters of a request. */
 export function pickAnswers(fields: Readonly<Record<string, unknown>>): TableAnswers {
-  const answers = Object.entries(fields).flatMap(([name, value]) =>
+  const answers = Object.entries(withButtons(fields)).flatMap(([name, value]) =>
     isAnswer(name) && typeof value === 'string' ? [[name, value.replaceAll('\0', '')]] : [],
   )
   return Object.fromEntries(answers)

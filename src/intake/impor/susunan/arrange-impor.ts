@@ -6,9 +6,11 @@ import { readChunks } from '../../../platform/lib/formats/csv/csv-file.ts'
 import { listDoorLayouts } from '../../../core/table/office-layout.ts'
 import { scopeOf } from '../../../core/wilayah/scope.ts'
 import { wrongField } from '../../../core/table/read-table.ts'
+import { CHECK } from '../../../core/table/checks/row-checks.ts'
+import type { Account } from '../account/account.ts'
 import { findAccount } from '../account/account-store.ts'
 import { surveyFile, type Waiting, withUnread } from '../account/survey-file.ts'
-import { askCount } from '../check/check-count.ts'
+import { isMiscounted } from '../check/check-count.ts'
 import { enqueueImpor } from '../impor-jobs.ts'
 import type { ImporRun } from '../store/impor-run.ts'
 import { type Impor, lockImpor, markTakenBack, isChecked } from '../store/impor-store.ts'
@@ -16,19 +18,17 @@ import { openKept, startImpor } from '../run-impor.ts'
 import { isReadable } from '../../../core/table/vocabulary/column-names.ts'
 import { type Layout, layOut } from '../read/layout/lay-out.ts'
 import { recordOpening } from '../result-store.ts'
-import { askImpor } from './ask-impor.ts'
-import { ACCEPTS } from './ask-program.ts'
 import { guessSusunan } from './guess-susunan.ts'
 import { lacksVillage } from './propose-susunan.ts'
 import { type Confirmed, saveSusunan } from './susunan-store.ts'
 import { keepSusunan } from './keep-mapping.ts'
 import { isUnconfirmed, releaseFile } from '../store/held-files.ts'
-import { markAssumed, withoutAssumed } from './ask-assumed.ts'
 import { isSameReading } from './same-reading.ts'
 import { wilayahOf } from '../../../core/wilayah/own-office.ts'
 import { type Susunan, withCards } from '../read/layout/susunan.ts'
 import { findClashes } from '../read/layout/twin-columns.ts'
-import { toAsking, withoutUntouched } from './fill-sheet.ts'
+import { toAsking } from './doubt.ts'
+import { withoutUntouched } from './fill-sheet.ts'
 import { markShapeAnswers } from './fill-shapes.ts'
 import { offerRanges } from './offer-ranges.ts'
 import { listSheetFields } from './sheet-fields.ts'
@@ -44,11 +44,12 @@ export async function openWaiting(run: ImporRun, impor: Impor, change?: Change):
   return readKept(run, impor, change)
 }
 
-/** The same at any stage. */
+/** The same at any stage. `checked`: what its check has just found. */
 export async function readKept(
   run: ImporRun,
   impor: Impor,
   change: Change = (same) => same,
+  checked?: Account,
 ): Promise<Waiting> {
   if (isChecked(impor)) await run.act((act) => recordOpening(act, impor))
   const layout = await layOut(await openKept(run, impor), impor.susunan)
@@ -61,13 +62,13 @@ export async function readKept(
   const proposed = { susunan, kamus: impor.kamus }
   const confirmed = change(proposed, layout)
   const survey = await surveyFile({ ...confirmed, layout, guess, proposed }, reading)
-  const whole = survey.account.isWhole ? null : await run.act((act) => findAccount(act, impor))
+  const whole = survey.account.isWhole ? null : (checked ?? (await run.act((act) => findAccount(act, impor))))
   if (!whole) return survey
   if (impor.tahap !== 'disusun') return withUnread(survey, whole)
   // the check's doubts were about the columns that it read; it stops again if others give new ones
   const isSame = confirmed.kamus === impor.kamus && confirmed.susunan.kolom.join() === susunan.kolom.join()
-  const { doubts, checked, held, deaths } = survey.account
-  const account = isSame ? whole : { ...whole, doubts, checked, held, deaths }
+  const { doubts, held, deaths } = survey.account
+  const account = isSame ? whole : { ...whole, doubts, checked: survey.account.checked, held, deaths }
   return withUnread({ ...survey, leftOut: account.leftOut ?? survey.leftOut, account }, whole)
 }
 
@@ -77,18 +78,11 @@ export async function readKept(
  * that the file needs, or with an open question. Returns the import that is checked: for a file that was checked before, a new one,
  * unless the answers only confirm what was assumed for a program.
  */
-export async function arrangeImpor(
-  run: ImporRun,
-  actor: Actor,
-  sent: Impor,
-  said: Waiting,
-  isProgram = false,
-): Promise<Impor> {
+export async function arrangeImpor(run: ImporRun, actor: Actor, sent: Impor, said: Waiting): Promise<Impor> {
   const { petugas_id } = actor
   if (petugas_id === null) throw new Problem('impor.tidak_ada')
-  const { kamus, layout } = said
+  const { kamus, layout, susunan } = said
   const sender = { ...sent, wilayah: run.wilayah }
-  const susunan = isProgram ? markAssumed(said, sender) : { ...withoutAssumed(said.susunan), terlewat: [] }
   const { kolom, bulan_dulu, kode_desa, lembar = [] } = susunan
   requireReadable(layout, susunan)
   if (lembar.length === 0) throw new Problem('masukan.tidak_sah', { isian: 'lembar' })
@@ -96,14 +90,11 @@ export async function arrangeImpor(
   if (!isVillage || (sent.tujuan === 'register' && lacksVillage(said)))
     throw new Problem('masukan.tidak_sah', { isian: 'kode_desa' })
   const asking = toAsking(said, sender)
-  const questions = isProgram
-    ? askImpor(said, { ...sender, isProgram })
-    : [...listSheetFields(asking), ...offerRanges(asking).given]
-  const open = questions.find((one) => isOpenQuestion(one) && one.parameter !== ACCEPTS)
+  const open = [...listSheetFields(asking), ...offerRanges(asking).given].find(isOpenQuestion)
   if (open) throw new Problem('masukan.tidak_sah', { isian: open.parameter })
   // a long file's count is that of its last check, and the next one counts again
-  const [miscounted] = said.account.unread ? [] : askCount(said)
-  if (miscounted) throw new Problem('masukan.tidak_sah', { isian: miscounted.parameter })
+  if (!said.account.unread && isMiscounted(said))
+    throw new Problem('masukan.tidak_sah', { isian: CHECK.count })
   // an empty list remains of a confirmed reading, whose form may come twice
   const mayConfirm =
     isUnconfirmed(sent) || (sent.tahap !== 'ditarik' && sent.susunan?.diandaikan?.length === 0)
@@ -111,20 +102,17 @@ export async function arrangeImpor(
   // only storing lists people, so a second officer approves the confirmed reading
   const mustList = sent.terdaftar_sejak !== null && sent.tahap === 'selesai' && isUnconfirmed(sent)
   const confirms = mayConfirm && !mustList && (await isSameReading(layout, sender, stored, said))
-  const impor =
-    confirms || sent.tahap === 'disusun' ? sent : await restart(run, actor, sent, { ...said, susunan })
-  const kept = isProgram ? said : withoutUntouched(asking)
-  const untouched = isProgram ? [] : await listUntouchedColumns(run, asking)
-  const doubts = askImpor(kept, { ...impor, wilayah: run.wilayah, isProgram: false })
+  const impor = confirms || sent.tahap === 'disusun' ? sent : await restart(run, actor, sent, said)
+  const ditebak = await listUntouchedColumns(run, asking)
   await run.act(async (act) => {
     if (confirms) {
-      if (!(await releaseFile(act, impor, { ...susunan, diandaikan: [], terlewat: [] }))) return
+      if (!(await releaseFile(act, impor, { ...susunan, diandaikan: [] }))) return
     } else {
       if ((await lockImpor(act, impor)).tahap !== 'disusun') return
       await saveSusunan(act, impor, { susunan, kamus }, 'diperiksa')
       await enqueueImpor(act, impor)
     }
-    await keepSusunan(act, impor, kept, doubts, { ditebak: untouched, marks: markShapeAnswers(asking) })
+    await keepSusunan(act, impor, withoutUntouched(asking), { ditebak, marks: markShapeAnswers(asking) })
     const { impor_id, kode_kabkota } = impor
     const isi = { impor_id, kolom: [...kolom], bulan_dulu, kamus }
     await recordAudit(act, { jenis: 'impor.arrange', kode_kabkota, subject_id: null, isi })

@@ -1,99 +1,103 @@
-import type { TableChoice, TableQuestion } from '../../../platform/lib/formats/table/table-question.ts'
-import { UNREAD } from '../../../core/table/table-columns.ts'
-import { columnWords, isReadable, kolomOf, REPEATABLE } from '../../../core/table/vocabulary/column-names.ts'
-import { listReadSheets } from '../read/layout/twin-columns.ts'
-import { isWordColumn } from '../read/values/word-columns.ts'
-import { findSheets } from './apply-answers.ts'
-import type { Asking } from './ask-impor.ts'
-import { ALL_HEADS } from '../read/list-steps.ts'
+import {
+  askQuestion,
+  isOpenQuestion,
+  type Question,
+  type TableAnswers,
+  type TableQuestion,
+} from '../../../platform/lib/formats/table/table-question.ts'
+import type { SheetCheck } from '../../../platform/lib/formats/table/sheet.ts'
+import { say } from '../../../platform/lib/language.ts'
+import { askChecks } from '../../../core/table/checks/ask-checks.ts'
+import { withPlaces } from '../../../core/table/table-choose.ts'
+import { askNote } from '../../../core/table/table-row-notes.ts'
+import { READ } from '../../../core/table/table-sheets.ts'
+import { askValues, BY_VALUE } from '../../../core/table/table-splits.ts'
+import { isReadable } from '../../../core/table/vocabulary/column-names.ts'
+import { tellRows } from '../account/tell-account.ts'
+import { countRows } from '../check/guard.ts'
+import { doorOf } from '../list-kinds.ts'
+import { DAFTAR } from '../read/layout/sections.ts'
+import type { AnsweredDoubt, Asking } from './doubt.ts'
+import { isAboutAid, listDoubtedColumns } from './fill-columns.ts'
+import { offerMeanings } from './fill-values.ts'
+import { askAgain, columnChoices } from './judge-answers.ts'
 import { offerRanges } from './offer-ranges.ts'
+import { listSheetFields } from './sheet-fields.ts'
 
 /** The parameter with which a program confirms what an officer confirms by the page's button. */
 export const ACCEPTS = 'kolom_benar'
 
-const YES_OR_NO = ['ya', 'tidak'].map((nilai) => ({ nilai, label: nilai }))
-
-/**
- * A program sees no chooser. So an answer that can't be used is asked again, and never replaced by a guess; and columns
- * that were recognised by other names are a question too.
- */
-export function askProgram(asking: Asking, questions: readonly TableQuestion[]): TableQuestion[] {
-  const again = Object.entries(asking.susunan.jawaban ?? {}).flatMap(([parameter, nilai]) => {
-    const asked = questions.find((one) => one.parameter === parameter)
-    const wrong = judgeAnswer(asking, parameter, nilai, asked)
-    if (!wrong) return []
-    const teks = `Jawaban "${nilai}" untuk ${parameter} tidak bisa dipakai. ${wrong.teks}`
-    return [{ ...wrong, parameter, teks, bawaan: null, jawaban: null }]
-  })
-  const others = questions.filter(({ parameter }) => !again.some((one) => one.parameter === parameter))
-  // these never hold a program's file
-  const isLast = ({ parameter }: TableQuestion) => Number(/^(daftar|bagian)/.test(parameter))
+/** A sheet's fields and failed checks as questions. A program sees no guess, so it is asked where a wrong one could harm. */
+export function askProgram(asking: Asking, checks: readonly SheetCheck[]): TableQuestion[] {
+  const said = withPlaces((asking.proposed ?? asking).susunan.jawaban ?? {})
+  const fields = [
+    ...listSheetFields(asking).map((one) => askField(one, asking, said)),
+    ...offerRanges(asking).given.map(toQuestion),
+  ]
+  const more = [...askUnsureColumns(asking), ...askOneByOne(asking, said)].map((one) =>
+    askQuestion(one, said),
+  )
+  const again = askAgain(asking, said, [...more, ...fields])
+  // until the columns are settled, the checks may be about another reading than was meant
+  const isSettled = again.length === 0 && !more.some(isOpenQuestion) && isReadable(asking.susunan.kolom)
+  const failed = isSettled ? askChecks(checks, said) : []
+  const all = [...again, ...askAcceptance(asking), ...more.map(toQuestion), ...failed, ...fields]
+  const refused = all.some(isOpenQuestion) ? [] : askChecks(checkRefusals(asking), said)
   return [
-    ...again,
-    ...offerRanges(asking).given,
-    ...askAcceptance(asking),
-    ...others.toSorted((a, b) => isLast(a) - isLast(b)),
+    ...refused,
+    ...all.filter((one, n) => all.findIndex(({ parameter }) => parameter === one.parameter) === n),
   ]
 }
 
-type Wrong = Pick<TableQuestion, 'tentang' | 'teks' | 'pilihan'>
-
-/** Null for an answer that is used, or that is about nothing in this file and so changes nothing. */
-function judgeAnswer(asking: Asking, parameter: string, nilai: string, asked?: TableQuestion): Wrong | null {
-  const { layout, susunan, wilayah, kode_wilayah } = asking
-  const unless = (isRight: boolean, wrong: Wrong) => (isRight ? null : wrong)
-  const [about, part = ''] = parameter.split('.')
-  if (about === 'kolom' && /^\d+$/.test(part)) return judgeColumn(asking, Number(part), nilai)
-  if (about === 'lembar' && susunan.lembar?.length === 0)
-    return { tentang: 'lembar', teks: 'Paling sedikit satu lembar harus dibaca.', pilihan: YES_OR_NO }
-  if (parameter === 'lembar') {
-    const names = layout.sheets.flatMap(({ sheet, head }) => (head ? [sheet.nama] : []))
-    return unless(!findSheets(layout, nilai).includes(-1), {
-      tentang: 'lembar',
-      teks: 'Sebut lembar yang berisi daftar orang; beberapa dipisah titik koma.',
-      pilihan: names.map((nama) => ({ nilai: nama, label: nama })),
-    })
-  }
-  if (
-    parameter === 'kode_desa' ||
-    /^bagian.*desa$/.test(parameter) ||
-    (about === 'kata' && part === 'desa')
-  ) {
-    const isOwn = nilai === '' || (wilayah.isDesa(nilai) && nilai.startsWith(kode_wilayah))
-    return unless(isOwn, { tentang: 'desa', teks: 'Isi kode desa di wilayah Anda, 10 angka.', pilihan: [] })
-  }
-  if (
-    /^(lembar\.\d+|tersembunyi|kk_turun|bulan_dulu|saring\.\d+\.nomor)$/.test(parameter) ||
-    parameter.startsWith(ALL_HEADS)
-  ) {
-    const wrong: Wrong = {
-      tentang: asked?.tentang ?? 'baris',
-      teks: 'Isi ya atau tidak.',
-      pilihan: YES_OR_NO,
-    }
-    return unless(['ya', 'tidak', ''].includes(nilai), wrong)
-  }
-  if (about === 'kata' && !isWordColumn(part))
-    return { tentang: 'kata', teks: 'Kolom itu tidak berisi kata yang berkode.', pilihan: [] }
-  return asked && asked.jawaban === null && nilai !== '' ? asked : null
+function askField(field: AnsweredDoubt, { tujuan }: Asking, said: TableAnswers): TableQuestion {
+  const { parameter, certainty } = field
+  // only a page leads a file to another door
+  const pilihan = field.pilihan.filter(
+    ({ nilai }) => parameter !== DAFTAR || (doorOf(nilai) ?? tujuan) === tujuan,
+  )
+  const question = toQuestion({ ...field, pilihan })
+  return certainty === 'unsure' ? askQuestion({ ...question, bawaan: null }, said) : question
 }
 
-function judgeColumn({ layout, susunan, tujuan }: Asking, n: number, nilai: string): Wrong | null {
-  const { kolom } = susunan
-  const wrong = (teks: string): Wrong => ({ tentang: 'kolom', teks, pilihan: columnChoices(tujuan) })
-  if (n >= kolom.length) return wrong(`Kolom berkas ini bernomor 0 sampai ${kolom.length - 1}.`)
-  if (nilai === '' || nilai === UNREAD) return null
-  const said = kolomOf(tujuan).find((one) => one === nilai)
-  if (!said) return wrong('Pilih salah satu artinya.')
-  const beside = listReadSheets(layout, susunan).flatMap(({ places }) => (places.includes(n) ? places : []))
-  const other = kolom.findIndex((one, at) => one === said && at !== n && beside.includes(at))
-  if (other < 0 || REPEATABLE.includes(said)) return null
-  return wrong(`kolom.${other} juga dibaca begitu; tambahkan kolom.${other}=${UNREAD}.`)
+/** Without its place on the sheet, which may quote a cell. */
+function toQuestion({
+  tentang,
+  parameter,
+  teks,
+  contoh,
+  pilihan,
+  bawaan,
+  jawaban,
+}: TableQuestion): TableQuestion {
+  return { tentang, parameter, teks, ...(contoh && { contoh }), pilihan, bawaan, jawaban }
 }
 
-function columnChoices(tujuan: Asking['tujuan']): TableChoice[] {
-  const meanings = kolomOf(tujuan).map((nilai) => ({ nilai, label: columnWords(nilai) }))
-  return [{ nilai: UNREAD, label: 'tidak dibaca' }, ...meanings]
+/** A sheet marks a proposal that waits for its own words, also where no check fails. A program would not see that. */
+function checkRefusals({ account, tujuan }: Asking): SheetCheck[] {
+  const { baris = [], answers = [] } = account.refusals ?? {}
+  if (tujuan !== 'usulan' || baris.length === 0) return []
+  const text = say('berkas_ditahan.baris', {
+    jumlah: baris.length,
+    baris: tellRows(account, countRows(baris)),
+  })
+  const sets = Object.fromEntries(new URLSearchParams(answers.join('&')))
+  return [{ state: 'gagal', text, buttons: [{ label: say('tabel.kaki.ikut'), sets }] }]
+}
+
+/** The check of values asks about a status of the aid. */
+function askUnsureColumns(asking: Asking): Question[] {
+  return listDoubtedColumns(asking).flatMap(({ column, doubt }) =>
+    doubt.certainty === 'unsure' && !isAboutAid(column, asking) ? doubt : [],
+  )
+}
+
+/** The values and the noted people about whom the program wants a question each. */
+function askOneByOne({ columns, account, tujuan }: Asking, said: TableAnswers): Question[] {
+  const divided = columns.filter(({ sebagai, place }) => !sebagai && said[`saring.${place}`] === BY_VALUE)
+  return [
+    ...divided.flatMap((column) => askValues(column, offerMeanings(tujuan))),
+    ...(account.doubts?.footnotes ?? []).flatMap((note) => askNote(note, READ, []).slice(1)),
+  ]
 }
 
 function askAcceptance({ susunan, tujuan }: Asking): TableQuestion[] {

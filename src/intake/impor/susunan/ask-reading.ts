@@ -3,12 +3,12 @@ import { formatAngka } from '../../../platform/lib/words/format.ts'
 import type { Question } from '../../../platform/lib/formats/table/table-question.ts'
 import { READ, SKIP, askReadOrSkip, askRows } from '../../../core/table/table-sheets.ts'
 import { splitBirth } from '../read/values/birth-cell.ts'
-import { columnLabel, columnWords } from '../../../core/table/vocabulary/column-names.ts'
-import { hasPlace, villageOf } from '../read/layout/susunan.ts'
+import { columnLabel } from '../../../core/table/vocabulary/column-names.ts'
+import { DAY_COLUMNS, hasPlace, villageOf } from '../read/layout/susunan.ts'
 import { isWordColumn } from '../read/values/word-columns.ts'
 import { choicesOf } from '../read/values/words.ts'
 import { wordField } from './apply-answers.ts'
-import type { Asking } from './ask-impor.ts'
+import { type Asking, type Doubt, placeBeside } from './doubt.ts'
 import { lacksVillage } from './propose-susunan.ts'
 
 /** More would not fit on a page; after these are answered, the next ones are asked. */
@@ -33,14 +33,14 @@ export function askVillage(asking: Asking): Question[] {
 }
 
 /** One question for each word and each name of a village that is not understood, whatever the number of its rows. */
-export function askWords({ account, susunan, isProgram }: Asking): Question[] {
+export function askWords({ account, susunan }: Asking): Question[] {
   const answered = Object.entries(susunan.kata ?? {}).flatMap(([kolom, words]) =>
-    Object.entries(words).map(([kata, arti]) => askWord(kolom, kata, arti, isProgram)),
+    Object.entries(words).map(([kata, arti]) => askWord(kolom, kata, arti)),
   )
   const open = account.words
     .toSorted((a, b) => b.jumlah - a.jumlah)
     .map(({ kolom, kata, jumlah, akibat }) => ({
-      ...askWord(kolom, kata, '', isProgram),
+      ...askWord(kolom, kata, ''),
       contoh: [`${formatAngka('id', jumlah)} baris. Bila dibiarkan: ${akibat}`],
     }))
     .filter(({ parameter }) => !answered.some((one) => one.parameter === parameter))
@@ -57,12 +57,12 @@ export function askWords({ account, susunan, isProgram }: Asking): Question[] {
   return [...answered, ...open.slice(0, MOST_ASKED), ...places]
 }
 
-export function askWord(kolom: string, kata: string, arti: string, isProgram: boolean): Question {
+export function askWord(kolom: string, kata: string, arti: string): Question {
   const meanings = isWordColumn(kolom) ? choicesOf(kolom) : []
   return {
     tentang: 'kata',
     parameter: wordField(kolom, kata),
-    teks: `${(isProgram ? columnWords : columnLabel)(kolom)}: apa arti "${kata}"?`,
+    teks: `${columnLabel(kolom)}: apa arti "${kata}"?`,
     pilihan: [
       { nilai: '', label: 'belum tahu, biarkan' },
       ...meanings.map(({ value, label }) => ({ nilai: value, label })),
@@ -72,7 +72,7 @@ export function askWord(kolom: string, kata: string, arti: string, isProgram: bo
 }
 
 /** Sheets, hidden and struck rows, card numbers and the order of dates, where the file has such. */
-export function askReading(asking: Asking): Question[] {
+export function askReading(asking: Asking): Doubt[] {
   const { layout, guess, susunan, account } = asking
   const lists = layout.sheets.flatMap(({ sheet, head }, n) => (head ? [{ ...sheet, n }] : []))
   const sheets = (lists.length > 1 ? lists : []).map(({ nama, isHidden, n }) => {
@@ -81,21 +81,25 @@ export function askReading(asking: Asking): Question[] {
     return askReadOrSkip({ tentang: 'lembar', parameter: `lembar.${n}`, teks, bawaan })
   })
   const { rows, hidden, struck = 0 } = account
-  const others: (Question | false)[] = [
+  const dates = placeBeside(asking, 'bulan_dulu', 'tanggal_lahir', 'tempat_tanggal_lahir', ...DAY_COLUMNS)
+  const others: (Doubt | false)[] = [
     ...askRows('tersembunyi', (rows.tersembunyi ?? 0) + hidden, susunan.tersembunyi ? READ : SKIP),
     ...askRows('dicoret', (rows.dicoret ?? 0) + struck, SKIP),
     (guess.hasCardGaps || susunan.kk_turun === true) && {
       tentang: 'keluarga',
       parameter: 'kk_turun',
       teks: 'Orang yang nomor KK-nya kosong',
+      ...placeBeside(asking, 'kk_turun', 'no_kk'),
       ...noOrYes('tidak punya KK', 'ikut KK di atasnya', susunan.kk_turun),
     },
-    hasTurnableDates(asking) && {
-      tentang: 'tanggal',
-      parameter: 'bulan_dulu',
-      teks: 'Tanggal di berkas ini ditulis',
-      ...noOrYes('hari dulu: 31/12/1980', 'bulan dulu: 12/31/1980', susunan.bulan_dulu),
-    },
+    dates.column !== undefined &&
+      hasTurnableDates(asking) && {
+        tentang: 'tanggal',
+        parameter: 'bulan_dulu',
+        teks: 'Tanggal di berkas ini ditulis',
+        ...dates,
+        ...noOrYes('hari dulu: 31/12/1980', 'bulan dulu: 12/31/1980', susunan.bulan_dulu),
+      },
   ]
   return [...sheets, ...others.filter((one) => one !== false)]
 }

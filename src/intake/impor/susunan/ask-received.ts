@@ -3,12 +3,12 @@ import { tellMeaning } from '../account/tell-account.ts'
 import { RECEIVED } from '../../../core/table/vocabulary/column-names.ts'
 import { AID_COLUMNS } from '../../../core/table/vocabulary/mark-words.ts'
 import { programParameter, splitPrograms } from '../read/values/received-programs.ts'
-import type { Asking } from './ask-impor.ts'
+import type { Asking } from './doubt.ts'
 
 const OTHER = { nilai: 'lain', label: 'Hal lain: tidak dicatat' }
 
 /** Asks about each name in a column of programmes that is none of ours. */
-export function askReceived({ columns, isProgram }: Asking): Question[] {
+export function askReceived({ columns }: Asking): Question[] {
   const column = columns.find(({ sebagai }) => sebagai === RECEIVED)
   if (!column) return []
   const unknown = column.words.flatMap(({ text }) => splitPrograms(text)).filter(({ aid }) => !aid)
@@ -18,6 +18,6 @@ export function askReceived({ columns, isProgram }: Asking): Question[] {
     teks: `Program apa yang dimaksud di kolom "${column.judul}"?`,
     contoh: [text],
     pilihan: [...AID_COLUMNS.map((nilai) => ({ nilai, label: tellMeaning(nilai, 'register') })), OTHER],
-    bawaan: isProgram ? OTHER.nilai : null,
+    bawaan: OTHER.nilai,
   }))
 }

@@ -9,7 +9,7 @@ import { saysCame } from '../../../core/table/vocabulary/gone-remarks.ts'
 import { readTitle } from '../read/layout/titles.ts'
 import { choicesOf, type UnknownWord } from '../read/values/words.ts'
 import { wordField } from './apply-answers.ts'
-import type { Asking } from './ask-impor.ts'
+import type { Asking } from './doubt.ts'
 
 const STATUS = 'status_dasar'
 /** The next words get their buttons once these are answered. */

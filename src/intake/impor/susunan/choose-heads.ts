@@ -54,8 +54,7 @@ export async function withHeads(run: ImporRun, impor: Impor, answers: TableAnswe
     findKnown: knownFinder(run, impor),
   })
   if (!plan) return impor
-  const proposed = { ...plan.susunan, ragu: true, tanya: !plan.account.isWhole }
-  return { ...impor, susunan: proposed, kamus: plan.kamus, rincian_enc: null }
+  return { ...impor, susunan: plan.susunan, kamus: plan.kamus, rincian_enc: null }
 }
 
 /** For each sheet, the field that says which row names its columns. */

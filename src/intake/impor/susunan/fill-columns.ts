@@ -9,8 +9,8 @@ import {
   type Kolom,
   RECEIVED,
 } from '../../../core/table/vocabulary/column-names.ts'
-import { askColumns } from './ask-columns.ts'
-import type { Asking } from './ask-impor.ts'
+import { doubtColumns } from './doubt-columns.ts'
+import type { Asking, Doubt } from './doubt.ts'
 import { askAlike } from './ask-unread.ts'
 import { contradictsTitle } from './fill-program.ts'
 import { listsDisabilities } from './guess-likeness.ts'
@@ -21,7 +21,7 @@ import { readPresence } from '../../../core/table/vocabulary/mark-words.ts'
 export interface DoubtedColumn {
   /** As it was guessed. */
   column: ChosenColumn<Kolom>
-  doubt: Question
+  doubt: Doubt
   filled: Kolom | ''
 }
 
@@ -29,22 +29,21 @@ export interface DoubtedColumn {
 export function listDoubtedColumns(asking: Asking): DoubtedColumn[] {
   const { susunan, kamus } = asking.proposed ?? asking
   const columns = asking.columns.map((one) => ({ ...one, sebagai: susunan.kolom[one.place] ?? '' }))
-  const first = { ...asking, susunan, kamus, columns, isProgram: false }
-  const [alike, harmful] = [askAlike(first), askColumns(first)]
-  const unclear = askColumns({ ...first, isProgram: true }).filter(({ bawaan }) => bawaan === null)
+  const first = { ...asking, susunan, kamus, columns }
+  const [alike, harmful] = [askAlike(first), doubtColumns(first)]
   return columns.flatMap((column): DoubtedColumn | [] => {
-    if (column.sebagai === 'program_usulan' && mayBeReceived(column, first)) {
+    if (column.sebagai === 'program_usulan' && !susunan.per_baris && contradictsTitle(column, first)) {
       const choice = { nilai: column.sebagai, label: columnLabel(column.sebagai) }
       return { column, doubt: askMeaning(column, [choice]), filled: '' }
     }
     const isOwn = ({ parameter }: Question): boolean => parameter === `kolom.${column.place}`
-    const doubt = harmful.find(isOwn) ?? alike.find(isOwn)
+    const doubt: Doubt | undefined = harmful.find(isOwn) ?? alike.find(isOwn)
     if (!doubt) return []
     if (column.sebagai === '') return { column, doubt, filled: fillUnread(column, doubt, first) }
     const isWrong =
       isAboutAid(column, first) ||
       (alike.some(isOwn) && mayBeOthers(column, first)) ||
-      (unclear.some(isOwn) && mayWait(column, first))
+      (doubt.certainty === 'unsure' && mayWait(column, first))
     return { column, doubt, filled: isWrong ? '' : column.sebagai }
   })
 }
@@ -55,11 +54,6 @@ export function isAboutAid({ sebagai, words }: ChosenColumn, { susunan, tujuan }
   return !words.some(
     ({ text }) => /hidup|^\d+$/i.test(text) || readPresence(text) === false || isGoneRemark(text),
   )
-}
-
-/** A file that a program has sent keeps its reading. */
-function mayBeReceived(column: ChosenColumn, asking: Asking): boolean {
-  return asking.susunan.ragu === true && !asking.susunan.per_baris && contradictsTitle(column, asking)
 }
 
 /** Only cells that say by themselves what they are, and the address on the family's card. */

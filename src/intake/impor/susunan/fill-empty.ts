@@ -1,7 +1,7 @@
 import type { TableAnswers } from '../../../platform/lib/formats/table/table-question.ts'
 import { type Kolom, PLACES, REPEATABLE } from '../../../core/table/vocabulary/column-names.ts'
 import { hasPlace, type Susunan, villageOf } from '../read/layout/susunan.ts'
-import type { Asking } from './ask-impor.ts'
+import type { Asking } from './doubt.ts'
 import { guessSusunan } from './guess-susunan.ts'
 
 /** Answers that give filled columns the meanings which empty ones have taken or made needless. */

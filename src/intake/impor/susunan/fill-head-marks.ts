@@ -2,7 +2,7 @@ import { headingKey } from '../../../platform/lib/formats/table/table-head.ts'
 import type { TableAnswers } from '../../../platform/lib/formats/table/table-question.ts'
 import { readAidMark } from '../../../core/table/vocabulary/mark-words.ts'
 import { wordField } from './apply-answers.ts'
-import type { Asking } from './ask-impor.ts'
+import type { Asking } from './doubt.ts'
 import { HEAD_NAME } from './guess-columns.ts'
 
 const RELATION = 'hubungan_keluarga'

@@ -12,7 +12,7 @@ import { AID_COLUMNS, type AidColumn, namesAid } from '../../../core/table/vocab
 import { splitPrograms } from '../read/values/received-programs.ts'
 import { remarkFinder } from '../../../core/table/vocabulary/gone-remarks.ts'
 import { refusalReader } from '../../../core/table/vocabulary/refused-remarks.ts'
-import type { Asking } from './ask-impor.ts'
+import type { Asking } from './doubt.ts'
 
 /** The programmes that a title names, and does not deny. */
 export function listNamedAid(title: string): AidColumn[] {
@@ -58,10 +58,10 @@ function listAidColumns({ columns, guess }: Asking): { aid: AidColumn; place: nu
     })
 }
 
-/** A file that a program has sent keeps its reading. */
+/** A file that an earlier version read for a program keeps its reading. */
 export function mayGuessProgram({ tujuan, susunan, proposed }: Asking): boolean {
-  const { ragu, per_baris } = proposed?.susunan ?? susunan
-  return tujuan === 'usulan' && ragu === true && !per_baris && !susunan.kolom.includes('program_usulan')
+  const { per_baris } = proposed?.susunan ?? susunan
+  return tujuan === 'usulan' && !per_baris && !susunan.kolom.includes('program_usulan')
 }
 
 /**

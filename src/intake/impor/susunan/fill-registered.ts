@@ -10,17 +10,22 @@ import { isSameName } from '../compare/judge-person.ts'
 import { hasHomes, hasPlace, type Susunan, villageOf } from '../read/layout/susunan.ts'
 import { MOST_PEOPLE } from '../read/tally.ts'
 import type { ImporRun } from '../store/impor-run.ts'
+import type { Batched } from '../store/read-batches.ts'
 import type { Impor } from '../store/impor-store.ts'
+import { toAsking } from './doubt.ts'
 import { applyAnswers } from './apply-answers.ts'
 import { isMostly } from './column.ts'
-import { fillSheet, isCounted, toAsking } from './fill-sheet.ts'
+import { fillSheet, isCounted } from './fill-sheet.ts'
 import { findSeenHolders, readUnplaced, withHomes } from './find-homes.ts'
 import { findSharedHome } from './find-shared-home.ts'
+
+/** What a sheet needs of its import, which a mere check does not store. */
+export type SentFile = Batched & Pick<Impor, 'tahap' | 'kode_wilayah'>
 
 const NAMES = 'kolom.nama_lengkap'
 
 /** `fillSheet`, with what the register knows of the file's people: which columns have their NIKs and names, and where they live. */
-export async function fillRegistered(run: ImporRun, impor: Impor, said: Waiting): Promise<Waiting> {
+export async function fillRegistered(run: ImporRun, impor: SentFile, said: Waiting): Promise<Waiting> {
   const sender = { ...impor, wilayah: run.wilayah }
   const isNew = impor.tahap === 'disusun'
   const mayGuess = isNew && impor.tujuan !== 'desil' && !isCounted(said)
@@ -42,7 +47,7 @@ export async function fillRegistered(run: ImporRun, impor: Impor, said: Waiting)
   return isSame || isCounted(filled) ? placed : surveyFile(placed, sender)
 }
 
-function needsHomes({ tujuan, tahap, kode_wilayah }: Impor, { susunan, account }: Waiting): boolean {
+function needsHomes({ tujuan, tahap, kode_wilayah }: SentFile, { susunan, account }: Waiting): boolean {
   if (tujuan === 'desil' || hasPlace(susunan.kolom) || villageOf(kode_wilayah) !== '') return false
   // a file that has placed its people itself is read again to correct that
   if (hasHomes(susunan) || tahap !== 'disusun') return hasHomes(susunan)

@@ -4,7 +4,7 @@ import { sumRows } from '../../../core/table/table-choose.ts'
 import { placeWords } from '../../../core/wilayah/place-name.ts'
 import { type NamedPlace, villageFinder } from '../../../core/wilayah/village-by-name.ts'
 import { listNamedPlaces } from '../read/layout/titles.ts'
-import type { Asking } from './ask-impor.ts'
+import type { Asking } from './doubt.ts'
 import { listNamedAid } from './fill-program.ts'
 import { lacksVillage } from './propose-susunan.ts'
 

@@ -13,11 +13,11 @@ import { toRefusal } from '../read/refusal.ts'
 import { isNameless } from '../read/row.ts'
 import type { ImporRun } from '../store/impor-run.ts'
 import type { Impor } from '../store/impor-store.ts'
-import { batchRecords, withFacts } from '../store/read-batches.ts'
+import { type Batched, batchRecords, withFacts } from '../store/read-batches.ts'
 import { saveSusunan } from './susunan-store.ts'
 
 type Seen = Registered & { nama_lengkap: string }
-type Arranged = Impor & { susunan: Susunan }
+type Arranged = Batched & Pick<Impor, 'kode_wilayah'> & { susunan: Susunan }
 
 /** Before its check, looks up all rows of a file whose sheet looked up the first. What is found is stored, so every later pass reads alike. */
 export async function placeRegistered(run: ImporRun, sent: Impor, source: FileSource): Promise<Impor> {
@@ -49,7 +49,7 @@ export async function withHomes(
     for await (const { list, ...columns } of batchRecords(run, impor, records)) {
       const unplaced = list.filter(({ kode_desa }) => kode_desa === '')
       const rows = withFacts(unplaced, { impor, ...columns })
-      for (const [{ baris }, { kode_desa }] of await run.act((act) => findMeant(act, rows, impor))) {
+      for (const [{ baris }, { kode_desa }] of await run.act((act) => findMeant(act, rows))) {
         desa_tercatat[kode_desa] ??= []
         desa_tercatat[kode_desa].push(baris)
       }
@@ -64,11 +64,7 @@ export async function withHomes(
 }
 
 /** By NIK, or else by card and name. */
-async function findMeant(
-  act: Act,
-  rows: readonly RowToStore[],
-  impor: Impor,
-): Promise<Map<RowToStore, Seen>> {
+async function findMeant(act: Act, rows: readonly RowToStore[]): Promise<Map<RowToStore, Seen>> {
   const nikList = rows.flatMap(({ read }) => (read.nik_well_formed ? read.nik : []))
   const holders = await findSeenHolders(act, nikList)
   const meant = new Map<RowToStore, Seen>()
@@ -79,7 +75,7 @@ async function findMeant(
       meant.set(row, holder)
   }
   const others = rows.filter((row) => !meant.has(row))
-  const pairs = await findOnCard(act, others, impor)
+  const pairs = await findOnCard(act, others)
   const ids = pairs.flatMap(([, members]) => members.map((one) => one.individu_id))
   const seen = await findSeen(act, ids)
   for (const [row, members] of pairs) {

@@ -1,6 +1,6 @@
 import { listNamedPlaces } from '../read/layout/titles.ts'
 import type { ImporRun } from '../store/impor-run.ts'
-import type { Asking } from './ask-impor.ts'
+import type { Asking } from './doubt.ts'
 import { leadingFinder } from './fill-village.ts'
 import { findSeenHolders } from './find-homes.ts'
 

@@ -8,12 +8,11 @@ import { layOut } from '../read/layout/lay-out.ts'
 import type { Susunan } from '../read/layout/susunan.ts'
 import type { ImporRun } from '../store/impor-run.ts'
 import type { Impor } from '../store/impor-store.ts'
-import { markAssumed } from './ask-assumed.ts'
 import { guessSusunan } from './guess-susunan.ts'
 
 /**
- * Judges a checked long file as its beginning was. Returns its reading with what is assumed for a program, or the one that its
- * sheet must show again. Null when the rest of the file has nothing new.
+ * Judges a checked long file as its beginning was. Returns the reading that its sheet must show again;
+ * null when the rest of the file has nothing new.
  */
 export async function judgeWhole(
   run: ImporRun,
@@ -23,7 +22,7 @@ export async function judgeWhole(
 ): Promise<Susunan | null> {
   const { susunan, kamus, tujuan } = impor
   const { unread, doubts, refusals } = account
-  if (!susunan?.teliti || !unread) return null
+  if (!susunan?.teliti || !susunan.tanya || !unread) return null
   if (!(unread.length || doubts?.footnotes?.length || refusals?.baris.length)) return null
   const layouts = await run.act((act) => listDoorLayouts(act, tujuan, impor))
   const sender = { ...impor, wilayah: run.wilayah, layouts }
@@ -32,7 +31,6 @@ export async function judgeWhole(
   if (!guess) return null
   const survey = await surveyFile({ susunan, kamus, layout, guess }, sender)
   const whole = withUnread(survey, account)
-  if (!susunan.tanya) return markAssumed(whole, sender)
   const grown = listGrown(survey, whole)
   const holdsMore = (refusals?.baris.length ?? 0) > (survey.account.refusals?.baris.length ?? 0)
   if (grown.length === 0 && !holdsMore) return null

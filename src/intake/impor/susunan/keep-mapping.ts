@@ -2,7 +2,6 @@ import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import type { FoundColumn } from '../../../platform/lib/formats/table/named-layout.ts'
 import type { Keystore } from '../../../platform/keys/keys.ts'
-import { type TableQuestion, isOpenQuestion } from '../../../platform/lib/formats/table/table-question.ts'
 import { draftLayout } from '../../../core/table/draft-layout.ts'
 import { ALL_ROWS } from '../../../core/table/table-splits.ts'
 import { type Office, keepOfficeLayout } from '../../../core/table/office-layout.ts'
@@ -17,8 +16,10 @@ import type { Layout } from '../read/layout/lay-out.ts'
 import type { Waiting } from '../account/survey-file.ts'
 import type { Guess } from './guess-susunan.ts'
 import type { Confirmed } from './susunan-store.ts'
-import { isIdleGuess } from './ask-columns.ts'
-import { findMeanings } from './ask-unread.ts'
+import { answerDoubt, type Asking } from './doubt.ts'
+import { doubtColumns, isIdleGuess } from './doubt-columns.ts'
+import { doubtRelations } from './doubt-relations.ts'
+import { askAlike, findMeanings } from './ask-unread.ts'
 import { markTitles } from './unread-titles.ts'
 
 /** Numbers of the DTKS list, which an officer chooses with `kamus`. */
@@ -41,8 +42,7 @@ const DTKS_RELATIONS = {
 export async function keepSusunan(
   act: Act,
   impor: Impor,
-  said: Waiting,
-  doubts: readonly TableQuestion[],
+  said: Asking,
   { ditebak, marks }: { ditebak: readonly number[]; marks: readonly string[] },
 ): Promise<void> {
   const { impor_id, tujuan, kode_wilayah, kode_kabkota } = impor
@@ -52,18 +52,23 @@ export async function keepSusunan(
   // kept as the day of death, an event's day would report the next file's movers dead
   const kolom = susunan.kolom.map((one) => (one === 'tanggal_meninggal' && isDayOnly(susunan) ? '' : one))
   const parameters = kolom.map((one, n) => (one === 'hubungan_keluarga' ? 'kamus' : `kolom.${n}`))
-  const isOpen = (n: number) =>
-    isIdleGuess(said, n) || doubts.some((one) => one.parameter === parameters[n] && isOpenQuestion(one))
+  const doubts = [...doubtColumns(said), ...askAlike(said), ...doubtRelations(said)].map((one) =>
+    answerDoubt(one, said),
+  )
+  const open = doubts.filter(({ certainty, jawaban }) => certainty !== 'sure' && jawaban === null)
+  const isOpen = (n: number) => isIdleGuess(said, n) || open.some((one) => one.parameter === parameters[n])
   // a file without numbers has said nothing about their list
   const isSilent = (n: number) =>
     parameters[n] === 'kamus' ? !doubts.some((one) => one.tentang === 'kamus') : ditebak.includes(n)
-  const doubted = said.columns.filter((column) => findMeanings(column, { ...said, tujuan }).length > 0)
+  const doubted = said.columns.filter((column) => findMeanings(column, said).length > 0)
   const dipastikan = [
     ...markTitles(said),
     ...marks,
     ...parameters.filter((_, n) => kolom[n] !== '' && !isOpen(n) && !isSilent(n)),
     ...doubted.flatMap(({ place }) => (isOpen(place) ? [] : `isi.${place}`)),
-    ...doubts.flatMap(({ jawaban, parameter }) => (jawaban === ALL_ROWS ? parameter : [])),
+    ...Object.entries(susunan.jawaban ?? {}).flatMap(([parameter, nilai]) =>
+      nilai === ALL_ROWS ? parameter : [],
+    ),
   ]
   // sheets and hidden rows are judged anew for each file
   const isi = { baris_judul, kolom, bulan_dulu, nama_bulan, kode_desa, lembar, dipastikan, ditebak, impor_id }
@@ -109,11 +114,6 @@ export function knownFinder(run: ImporRun, { kode_wilayah, kode_kabkota }: Offic
 /** Files with the same names in the same order have the same columns. */
 function hashHead(keystore: Keystore, { headings }: Layout): Buffer {
   return keystore.blindIndex('berkas', JSON.stringify(headings.map(wordKey)))
-}
-
-/** An earlier version asked nothing of its own about harm. What was confirmed there still holds for programs, and a page asks once. */
-export function listConfirmed({ kolom, dipastikan }: Susunan, canAsk = false): readonly string[] {
-  return dipastikan ?? (canAsk ? [] : ['kamus', ...kolom.flatMap((one, n) => (one ? [`kolom.${n}`] : []))])
 }
 
 /** What was confirmed without a question about hamlets and the like gets these; with two names for one thing, we ask. */

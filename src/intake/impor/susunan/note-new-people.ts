@@ -9,8 +9,8 @@ import { columnLabel } from '../../../core/table/vocabulary/column-names.ts'
 import { DAFTAR } from '../read/layout/sections.ts'
 import { hasHomes, MOVES } from '../read/layout/susunan.ts'
 import { areHeadsOn } from '../read/list-steps.ts'
-import type { Asking } from './ask-impor.ts'
-import { PLAIN } from './ask-sections.ts'
+import type { Asking } from './doubt.ts'
+import { PLAIN } from '../list-kinds.ts'
 import { lacksVillage } from './propose-susunan.ts'
 
 const NEEDED = ['no_kk', 'tanggal_lahir', 'jenis_kelamin'] as const
@@ -29,7 +29,9 @@ function noteUnplaced({ susunan, account }: Asking): SheetCheck[] {
   const jumlah = (account.rows.isi ?? 0) - sumBy(account.villages, (one) => one.jumlah)
   if (!hasHomes(susunan) || susunan.kode_desa !== '' || jumlah <= 0) return []
   const sample = account.isWhole ? '' : ` ${say('tabel.sebagian', { jumlah: account.rows.isi ?? 0 })}`
-  return [{ state: 'gagal', text: say('isi_lembar.tanpa_desa', { jumlah }) + sample }]
+  return [
+    { state: 'gagal', text: say('isi_lembar.tanpa_desa', { jumlah }) + sample, parameters: ['kode_desa'] },
+  ]
 }
 
 /** A village's list of residents may have people who moved in. */

@@ -18,7 +18,10 @@ const REFERENCE = /\bno(?:mor)?\b\W{0,20}\S{0,60}\d\S*(?:\s+\p{L}+\s+\d{4})?/giu
 const YEAR = /^(?:(\p{L}+)\W?|20\d\d\W)?(20\d\d)$/u
 
 /** Says that the titles name a time long before the day with which the data will be stored. It holds nothing. */
-export function noteOldTitles(impor: Impor, { layout, susunan }: Waiting): SheetCheck[] {
+export function noteOldTitles(
+  impor: Pick<Impor, 'tujuan' | 'tanggal' | 'tahap'>,
+  { layout, susunan }: Waiting,
+): SheetCheck[] {
   // proposals are of today, and an event has its own day
   if (impor.tujuan === 'usulan' || susunan.jenis === 'pergi' || listsGone(susunan)) return []
   const read = layout.sheets.filter((_, n) => susunan.lembar?.includes(n))

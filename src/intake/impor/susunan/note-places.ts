@@ -9,7 +9,8 @@ import type { NamedPlace } from '../../../core/wilayah/village-by-name.ts'
 import { tellDesa } from '../account/tell-account.ts'
 import { DAFTAR } from '../read/layout/sections.ts'
 import { listNamedPlaces } from '../read/layout/titles.ts'
-import type { Asking } from './ask-impor.ts'
+import { wordField } from './apply-answers.ts'
+import type { Asking } from './doubt.ts'
 import { leadingFinder } from './fill-village.ts'
 import { placeKinds } from './guess-unnamed.ts'
 
@@ -67,7 +68,8 @@ export function checkUnknownVillages({ account, susunan }: Asking): SheetCheck[]
   const unread = susunan.kolom.flatMap((one, n) => (PLACES.includes(one) ? [[`kolom.${n}`, '']] : []))
   const buttons = [{ label: say('isi_lembar.desa_asing.bukan'), sets: Object.fromEntries(unread) }]
   const text = say('isi_lembar.desa_asing', { kata: quote(account.places.map(({ kata }) => kata)) })
-  return [{ state: 'gagal', text, column, buttons }]
+  const parameters = account.places.slice(0, MOST_NAMED).map(({ kata }) => wordField('desa', kata))
+  return [{ state: 'gagal', text, column, buttons, parameters }]
 }
 
 /** A hamlet above its rows goes into no address, unless it is part of a family's block. */

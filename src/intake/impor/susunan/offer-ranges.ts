@@ -7,7 +7,7 @@ import { SAMPLE } from '../../../core/table/table-layout.ts'
 import { tellMeaning } from '../account/tell-account.ts'
 import { LIVES_HERE } from '../read/give-ranges.ts'
 import { AID_COLUMNS } from '../../../core/table/vocabulary/mark-words.ts'
-import type { Asking } from './ask-impor.ts'
+import type { Asking } from './doubt.ts'
 
 /** What a range of rows can be given, and has got. Without `villages` to choose from, a village's code is typed. */
 export function offerRanges(asking: Asking, villages: readonly TableChoice[] = []): SheetRanges {

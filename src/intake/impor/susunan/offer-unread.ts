@@ -6,7 +6,7 @@ import { offerReadingAs } from '../../../core/table/checks/offer-reading.ts'
 import { listShapeHolds } from '../../../core/table/checks/shape-holds.ts'
 import { sumRows, tellColumn } from '../../../core/table/table-choose.ts'
 import { ADDED_UP, columnLabel } from '../../../core/table/vocabulary/column-names.ts'
-import type { Asking } from './ask-impor.ts'
+import type { Asking } from './doubt.ts'
 
 /** An unread column, and the fact that it may hold. */
 export interface UnreadOffer {

@@ -1,17 +1,21 @@
 import type { FileSource } from '../../../platform/lib/formats/csv/csv-file.ts'
 import { explainFault } from '../../../platform/lib/formats/table/table-fault.ts'
 import type { RelationCodes } from '../../../core/penduduk/cells/code-tables.ts'
-import { ALL_ROWS } from '../../../core/table/table-splits.ts'
+import { withUnreadSettled } from '../../../core/table/checks/ask-checks.ts'
+import { isAid } from '../../../core/table/vocabulary/mark-words.ts'
+import { PLAIN } from '../list-kinds.ts'
+import { GUARD } from '../read/guard-answers.ts'
+import { DAFTAR } from '../read/layout/sections.ts'
+import { isGone } from '../read/layout/titles.ts'
 import { surveyFile, type Waiting } from '../account/survey-file.ts'
 import { type Layout, layOut } from '../read/layout/lay-out.ts'
 import { assumeHead, formatHeads } from '../read/layout/said-heads.ts'
 import { hasPlace, type Susunan } from '../read/layout/susunan.ts'
-import { applyAnswers } from './apply-answers.ts'
 import { withDaysOfDeath } from './guess-days.ts'
 import { guessSusunan, type Sender } from './guess-susunan.ts'
 import type { Confirmed } from './susunan-store.ts'
-import { askUnread } from './ask-unread.ts'
-import { knownColumns, listConfirmed } from './keep-mapping.ts'
+import { answerSheet } from './fill-sheet.ts'
+import { knownColumns } from './keep-mapping.ts'
 
 /** What the sender says about a file. It stands above every guess. */
 export type Said = Partial<
@@ -21,23 +25,24 @@ export type Said = Partial<
   >
 >
 
-/** How a file would be read, and what that gives. */
-export interface Plan extends Waiting {
-  /** Nothing is stored before somebody confirms this, also in a script. */
-  isUnsure: boolean
-}
-
-interface Proposing extends Sender {
-  kamus: RelationCodes
+/** How a file arrives. */
+export interface Sending {
   said?: Said | undefined
   /** A person sends it on a page. */
   canAsk?: boolean | undefined
+  /** Its program takes the columns as they are recognised. */
+  acceptsColumns?: boolean | undefined
+}
+
+interface Proposing extends Sender, Sending {
+  kamus: RelationCodes
   /** What was confirmed for a file with this head; null when nothing was. */
   findKnown?: ((layout: Layout) => Promise<Confirmed | null>) | undefined
 }
 
 /** For a check and for storing alike. Null when the file can't be read or has no head: the check says why. */
-export async function proposeSusunan(source: FileSource, input: Proposing): Promise<Plan | null> {
+export async function proposeSusunan(source: FileSource, sent: Proposing): Promise<Waiting | null> {
+  const input = sent.canAsk ? sent : { ...sent, said: withImplied(sent) }
   try {
     const { jawaban = {} } = input.said ?? {}
     const layout = await layOut(source, formatHeads(jawaban) ? { jawaban } : null)
@@ -46,21 +51,21 @@ export async function proposeSusunan(source: FileSource, input: Proposing): Prom
     const kolom = fresh && known && knownColumns(known.susunan, fresh)
     const guess = kolom ? guessSusunan(layout, input, kolom) : fresh
     if (!guess) {
-      // on a sheet its sender can name the columns herself
+      // on a sheet its sender sees that row, and can name the columns herself
       const head = input.canAsk && !formatHeads(jawaban) && assumeHead(layout.sheets)
       const said = { ...input.said, jawaban: { ...jawaban, ...head } }
       return head ? await proposeSusunan(source, { ...input, said }) : null
     }
     const list = [input.kamus, known?.kamus, guess.kamus].includes('dtks') ? 'dtks' : 'siak'
-    const dipastikan = kolom ? listConfirmed(known.susunan, input.canAsk) : []
+    const dipastikan = (kolom && known.susunan.dipastikan) || []
     const said = {
       ...input.said,
       ...(input.said?.lembar && { hanya_arsip: false }),
       dipastikan,
-      ...(!input.canAsk && { per_baris: true }),
+      ...(!input.canAsk && { oleh_program: true }),
     }
     const answer = (proposed: Susunan) =>
-      applyAnswers(jawaban, { susunan: { ...proposed, ...said }, kamus: list }, layout)
+      answerSheet(jawaban, { susunan: { ...proposed, ...said }, kamus: list }, layout)
     // dates and cards are judged in the columns that the sender names
     const chosen = answer(guess.susunan).susunan.kolom
     const isOther = chosen.some((one, n) => one !== guess.susunan.kolom[n])
@@ -74,29 +79,32 @@ export async function proposeSusunan(source: FileSource, input: Proposing): Prom
       (n) => chosen[n] !== known.susunan.kolom[n] && !(`kolom.${n}` in jawaban),
     )
     const isUnsure = guess.isUnsure || isNewGuess || isNewKamus || (isNewOrder && !isOrderSaid)
-    const dated = input.canAsk ? withDaysOfDeath(susunan, layout, guess.columns) : susunan
+    const dated = {
+      ...withDaysOfDeath(susunan, layout, guess.columns),
+      ragu: isUnsure && !input.acceptsColumns,
+    }
     const read = await surveyFile({ layout, guess, susunan: dated, kamus }, input)
-    return { ...(input.canAsk ? read : await takeDefaults(read, input)), isUnsure }
+    const proposed = { susunan: { ...dated, tanya: !read.account.isWhole }, kamus }
+    return { ...read, ...proposed, proposed }
   } catch (error) {
     if (explainFault(error) === null) throw error
     return null
   }
 }
 
-/** A program's file does not wait for an unread column. The rows that one plainly refuses are left out, and the account says the rest. */
-async function takeDefaults(plan: Waiting, input: Sender): Promise<Waiting> {
-  const { jawaban = {} } = plan.susunan
-  const open = askUnread({ ...plan, tujuan: input.tujuan, isProgram: true }).filter(
-    ({ parameter }) => !(parameter in jawaban),
-  )
-  const splits = open.filter(({ tentang, bawaan }) => tentang === 'baris' && bawaan !== ALL_ROWS)
-  const taken = Object.fromEntries(splits.map(({ parameter, bawaan }) => [parameter, bawaan ?? '']))
-  const terlewat = open.map(({ parameter }) => parameter)
-  const answered = { ...plan, susunan: { ...plan.susunan, jawaban: { ...jawaban, ...taken }, terlewat } }
-  return splits.length > 0 ? surveyFile(answered, input) : answered
+/** What a program's parameters say that a page has fields for: the kind of list, its village, and that an unread column decides nothing. */
+function withImplied({ said = {}, tujuan }: Proposing): Said {
+  const { jawaban = {}, kode_desa } = said
+  const daftar = tujuan === 'register' ? (jawaban[DAFTAR] ?? '') : ''
+  const jenis = isAid(daftar) ? 'penerima' : isGone(daftar) ? 'pergi' : null
+  const implied = {
+    ...(kode_desa && { kode_desa }),
+    ...(jawaban[GUARD.setAside] && { [DAFTAR]: PLAIN[tujuan] }),
+  }
+  return { ...said, ...(jenis && { jenis }), jawaban: { ...implied, ...withUnreadSettled(jawaban) } }
 }
 
 /** Neither a column nor a title says where the people live, as in the export of OpenSID. */
-export function lacksVillage({ susunan, account }: Pick<Plan, 'susunan' | 'account'>): boolean {
+export function lacksVillage({ susunan, account }: Pick<Waiting, 'susunan' | 'account'>): boolean {
   return susunan.kode_desa === '' && !hasPlace(susunan.kolom) && account.villages.length === 0
 }

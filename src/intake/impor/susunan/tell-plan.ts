@@ -3,6 +3,8 @@ import {
   isOpenQuestion,
   type TableQuestion,
 } from '../../../platform/lib/formats/table/table-question.ts'
+import { isCheckQuestion } from '../../../core/table/checks/ask-checks.ts'
+import { isUsual } from '../../../core/table/table-splits.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import type { Account } from '../account/account.ts'
 import { type Family, tellFamily, tellPerson } from '../account/preview-families.ts'
@@ -18,8 +20,8 @@ interface Told {
 }
 
 /** For the command line: how a file would be read, and what must be said before it is. */
-export function tellQuestion({ waiting, questions }: Asked, told: Told): string[] {
-  const { layout, guess, susunan, account, families } = waiting
+export function tellQuestion(asked: Asked, told: Told): string[] {
+  const { layout, guess, susunan, account, families } = asked.waiting
   const rivals = layout.headings.filter((_, n) => guess.clues[n] === 'dua')
   return [
     guess.named
@@ -32,38 +34,55 @@ export function tellQuestion({ waiting, questions }: Asked, told: Told): string[
       ? [`Kolom ini bisa berarti sama, tetapi isinya berbeda: ${rivals.join(', ')}.`]
       : []),
     ...tellImpor(account, { ...told, susunan }),
+    ...tellWarnings(asked, told),
     ...tellFamilies(families, told),
     ...tellWays(account),
-    ...tellOpen(questions, told),
+    ...tellOpen(asked, told),
     'Belum ada yang disimpan. Ulangi perintahnya dengan jawaban di atas, atau kirim berkasnya lewat halaman Impor.',
   ]
 }
 
 /** The questions that hold the file, each choice with its option. */
-export function tellOpen(questions: readonly TableQuestion[], told: Pick<Told, 'isTerminal'>): string[] {
-  return withoutPeople(questions, told)
+export function tellOpen(asked: Asked, told: Pick<Told, 'isTerminal'>): string[] {
+  return withoutPeople(asked, told)
     .filter(isOpenQuestion)
     .flatMap((question) => formatQuestion(question, formatOption))
 }
 
-/** A question names people only in its samples, and in the cells that its choices quote. */
+export function tellWarnings(asked: Asked | null, { isTerminal }: Pick<Told, 'isTerminal'>): string[] {
+  return asked?.warnings.map((text) => (isTerminal ? text : withoutCells(text, asked))) ?? []
+}
+
+/** A question names people only in its samples, and in the cells that it quotes. */
 export function withoutPeople(
-  questions: readonly TableQuestion[],
+  asked: Asked,
   { isTerminal }: Pick<Told, 'isTerminal'>,
 ): readonly TableQuestion[] {
-  if (isTerminal) return questions
-  return questions.map(({ contoh: _cells, pilihan, ...question }) => ({
-    ...question,
-    teks: /^saring\.\d+\./.test(question.parameter) ? question.teks.replace(/".*"/s, '…') : question.teks,
-    pilihan: pilihan.map(({ contoh: _family, ...choice }) => ({
-      ...choice,
-      label: question.parameter.startsWith('saring.') ? choice.label.replace(/".*"/s, '…') : choice.label,
-    })),
-  }))
+  if (isTerminal) return asked.questions
+  return asked.questions.map(({ contoh: _cells, pilihan, ...question }) => {
+    const quotes = question.parameter.startsWith('saring.') || isCheckQuestion(question.parameter)
+    const mask = (text: string): string => (quotes ? withoutCells(text, asked) : text)
+    return {
+      ...question,
+      teks: mask(question.teks),
+      pilihan: pilihan.map(({ contoh: _family, ...choice }) => ({ ...choice, label: mask(choice.label) })),
+    }
+  })
+}
+
+/** Keeps the quotes of headings, and of words such as "Tidak Aktif". A cell may itself hold quotes, so all between two others goes. */
+function withoutCells(text: string, { waiting }: Asked): string {
+  const isPlain = (quoted: string): boolean =>
+    waiting.layout.headings.includes(quoted) ||
+    (/^[\p{L} ]+$/u.test(quoted) && isUsual({ text: quoted.replace(/^(tidak|tdk|non|belum)/i, ''), rows: 1 }))
+  const marked = text.replace(/"([^"]*)"/g, (all, quoted: string) => (isPlain(quoted) ? `“${quoted}”` : all))
+  return marked.replace(/".*"/s, '…').replace(/[“”]/g, '"')
 }
 
 function formatOption(parameter: string, nilai: string): string {
   if (parameter === ACCEPTS) return '--kolom-benar'
+  if (isCheckQuestion(parameter))
+    return `--jawab "${[...new URLSearchParams(nilai)].map((pair) => pair.join('=')).join(';')}"`
   if (parameter === 'kode_desa') return '--desa KODE'
   return parameter === 'kamus' ? `--kamus ${nilai}` : `--jawab "${parameter}=${nilai}"`
 }

@@ -14,11 +14,7 @@ export function listUnreadTitles(waiting: Waiting): string[] {
 /** What to remember of the titles. One that made its people something else must be seen again. */
 export function markTitles(waiting: Waiting): string[] {
   const isPlain = ['usulan', 'penduduk', 'desil'].includes(waiting.susunan.jawaban?.['daftar'] ?? '')
-  return isPlain ? markAllTitles(waiting) : []
-}
-
-export function markAllTitles(waiting: Waiting): string[] {
-  return listTitles(waiting).map(markOf)
+  return isPlain ? listTitles(waiting).map(markOf) : []
 }
 
 function listTitles({ layout, susunan, leftOut }: Waiting): string[] {

@@ -1,6 +1,6 @@
 import { isWordColumn } from '../read/values/word-columns.ts'
 import type { ImporRun } from '../store/impor-run.ts'
-import type { Asking } from './ask-impor.ts'
+import type { Asking } from './doubt.ts'
 import { listDoubtedColumns } from './fill-columns.ts'
 import { fillEmpty } from './fill-empty.ts'
 import { guessByRegister } from './fill-registered.ts'
