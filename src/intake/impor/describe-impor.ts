@@ -86,7 +86,7 @@ const PROGRESS = {
   bantuan_ditahan: Type.Optional(
     Type.Boolean({
       description:
-        'Proposals of the rows that `rincian` names enter no list until `belum_dipastikan` is answered.',
+        'Only for a file that 0.13.0 or earlier took. Proposals of the rows that `rincian` names enter no list until they are answered.',
     }),
   ),
   belum_dipastikan: Type.Optional(
@@ -101,6 +101,10 @@ const PROGRESS = {
   ...Type.Partial(AskedSchema).properties,
 }
 
+const Warnings = Type.Array(Text, {
+  description: 'What the page would say about this reading. It holds nothing.',
+})
+
 /** Sending a file and asking how far it is, as paths of an OpenAPI document. */
 export function describeImpor(): Record<string, object> {
   const query = Object.entries(ImporQuery.properties).map(([name, schema]) => ({ name, in: 'query', schema }))
@@ -111,7 +115,7 @@ export function describeImpor(): Record<string, object> {
     tags: ['impor'],
     parameters: [...query, ANSWERS, PRIVATE_ANSWERS],
     requestBody: { required: true, content: { 'text/csv': {}, 'application/octet-stream': {} } },
-    responses: responsesOf(202, PROGRESS),
+    responses: responsesOf(202, { ...PROGRESS, peringatan: Type.Optional(Warnings) }),
   }
   const get = {
     operationId: 'get_impor',

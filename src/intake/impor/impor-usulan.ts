@@ -14,20 +14,28 @@ import type { ImporDeps, ImporRun } from './store/impor-run.ts'
 import type { Impor } from './store/impor-store.ts'
 import type { RelationCodes } from '../../core/penduduk/cells/code-tables.ts'
 import { type Refusal, tellRefusal } from './read/refusal.ts'
-import { type ImporInput, type Progress, refusalOf, resumeImpor, runImpor } from './run-impor.ts'
+import { type ImporInput, type Progress, receiveImpor, refusalOf, resumeImpor } from './run-impor.ts'
 import { storedOf } from './store/stored-store.ts'
-import { acceptColumns, type Asked, describeAsked, findAsked, findAssumed } from './susunan/answer-program.ts'
-import { askImpor } from './susunan/ask-impor.ts'
-import { type Plan, proposeSusunan, type Said } from './susunan/propose-susunan.ts'
-import { tellFamilies, tellOpen, tellQuestion, tellWays, withoutPeople } from './susunan/tell-plan.ts'
+import { type Asked, askSheet, describeAsked, findAsked } from './susunan/answer-program.ts'
+import type { Asking } from './susunan/doubt.ts'
+import type { Settled } from './susunan/settle-susunan.ts'
+import type { Waiting } from './account/survey-file.ts'
+import { readSheet, readUnregistered } from './sheet/read-sheet.ts'
+import { proposeSusunan, type Said } from './susunan/propose-susunan.ts'
+import {
+  tellFamilies,
+  tellOpen,
+  tellQuestion,
+  tellWarnings,
+  tellWays,
+  withoutPeople,
+} from './susunan/tell-plan.ts'
 import { isReadable } from '../../core/table/vocabulary/column-names.ts'
 import { writeResult } from './write-result.ts'
 import { writeCodesCsv } from './check/write-codes-csv.ts'
 import { linesOfDifferences } from './compare/open-differences.ts'
 import { openAccount } from './account/account-store.ts'
 import { knownFinder } from './susunan/keep-mapping.ts'
-import { askHeld } from './susunan/ask-assumed.ts'
-import { say } from '../../platform/lib/language.ts'
 
 /** The output of a command and its exit code: 0, or 2 when the whole file is refused. */
 export interface ImporUsulanReport {
@@ -72,9 +80,10 @@ export async function checkUsulan(
     : undefined
   const layouts = register ? await runOf(register).act((act) => listDoorLayouts(act, 'usulan')) : []
   const plan = await proposeSusunan(source, { ...input, layouts, kode_wilayah, tujuan: 'usulan', findKnown })
-  const asked = plan && askPlan(plan, { ...input, kode_wilayah })
-  if (asked && !isReadable(plan.susunan.kolom)) return reportAsked(asked, { ...input, tujuan: 'usulan' })
-  const { susunan, kamus = input.kamus } = plan ?? {}
+  const asked = plan && askSheet(await readUnstored(plan, input, register))
+  if (asked && !isReadable(asked.waiting.susunan.kolom))
+    return reportAsked(asked, { ...input, tujuan: 'usulan' })
+  const { susunan, kamus = input.kamus, families = [] } = asked?.waiting ?? {}
   const check = await checkRecords({
     ...input,
     source,
@@ -96,31 +105,39 @@ export async function checkUsulan(
   const laporan = [
     ...report(summarize(keys)),
     ...tellImpor(account, { susunan: susunan ?? null, tujuan: 'usulan', wilayah }),
-    ...tellFamilies(plan?.families ?? [], input),
+    ...tellWarnings(asked, input),
+    ...tellFamilies(families, input),
     ...tellWays(account),
   ]
-  const open = tellOpen(asked?.questions ?? [], input)
-  if (plan?.isUnsure && !input.acceptsColumns)
-    laporan.push('Berkas ini baru disimpan bila cara membacanya dipastikan dengan --kolom-benar.')
-  else if (open.length > 0) laporan.push('Berkas ini baru disimpan bila pertanyaan berikut dijawab.')
-  laporan.push(...open)
-  const assumed = plan && open.length === 0 ? askHeld(plan, { ...input, kode_wilayah, tujuan: 'usulan' }) : []
-  if (assumed.length > 0) laporan.push(say('berkas_ditahan.uji'), ...tellOpen(assumed, input))
+  const open = asked ? tellOpen(asked, input) : []
+  if (open.length > 0) laporan.push('Berkas ini baru disimpan bila pertanyaan berikut dijawab.', ...open)
   if (!register) laporan.push('Tanpa --petugas, wilayah tugas dan isi register tidak ikut diperiksa.')
   laporan.push('Tidak ada yang disimpan (--uji).')
   return { kode_keluar: 0, laporan, ...(asked && { asked: describeQuietly(asked, input) }) }
 }
 
-function askPlan(plan: Plan, input: ImporUsulanInput & { kode_wilayah: string }): Asked {
-  const waiting = { ...plan, susunan: { ...plan.susunan, ragu: plan.isUnsure && !input.acceptsColumns } }
-  return { waiting, questions: askImpor(waiting, { ...input, tujuan: 'usulan', isProgram: true }) }
+function readUnstored(
+  plan: Waiting,
+  { tanggal, kamus, wilayah }: ImporUsulanInput,
+  register: Register | null,
+): Promise<Asking> {
+  const sender = { tujuan: 'usulan', tanggal, kamus } as const
+  if (!register) return readUnregistered({ ...sender, wilayah, kode_wilayah: '' }, plan)
+  const unstored = {
+    tahap: 'disusun',
+    kursor: 0,
+    sidik_bi: Buffer.alloc(32),
+    mengganti_id: null,
+    mengganti_baris: null,
+  } as const
+  return readSheet(runOf(register), { ...sender, ...unstored, kode_wilayah: wilayahOf(register.actor) }, plan)
 }
 
 /** `setara impor usulan FILE --petugas X`: checks and stores; continues an interrupted run. */
 export async function imporUsulan(input: ImporUsulanInput, register: Register): Promise<ImporUsulanReport> {
   const run = runOf(register)
   const { impor, asked } = await sendFile(input, register)
-  if (asked) return reportAsked(asked, { ...input, tujuan: 'usulan' })
+  if (asked && impor.tahap === 'disusun') return reportAsked(asked, { ...input, tujuan: 'usulan' })
   const penolakan = refusalOf(impor)
   if (penolakan) return refused(penolakan)
   if (input.hasil !== undefined) await writeResult(input.hasil, await openResult(run, impor))
@@ -128,7 +145,7 @@ export async function imporUsulan(input: ImporUsulanInput, register: Register): 
     kode_keluar: 0,
     laporan: [
       ...storedReport(impor),
-      ...(await reportAccount(run, impor, input)),
+      ...(await reportAccount(run, { impor, asked }, input)),
       ...(await linesOfDifferences(run, impor, input.isTerminal)),
       ...(await linesOfRalat(run, impor)),
     ],
@@ -139,32 +156,34 @@ function runOf({ deps, actor }: Register): ImporRun {
   return { ...deps, act: (fn) => runBulkAct(deps, actor, fn) }
 }
 
-/** Takes a file as far as it goes without anybody. `asked`: it waits for answers, before its check or after it. */
+/** Takes a file as far as it goes without anybody. It may wait for answers, before its check or after it. */
 export async function sendFile(
   input: ImporUsulanInput & Pick<ImporInput, 'tujuan' | 'asal' | 'terdaftar_sejak'>,
   register: Register,
-): Promise<{ impor: Impor; asked: Asked | null }> {
+): Promise<Settled> {
   const { deps, actor } = register
-  const run = runOf(register)
-  const begun = await runImpor(deps, actor, { ...input, chunks: readChunks(input.path) }, input.onProgress)
-  const accepted = await acceptColumns(run, actor, begun, input.acceptsColumns)
-  if (accepted.impor === begun) return accepted
-  const impor = await resumeImpor(deps, actor, accepted.impor, input.onProgress)
-  return { impor, asked: impor.tahap === 'disusun' ? await findAsked(run, impor, true) : null }
+  const sent = await receiveImpor(deps, actor, { ...input, chunks: readChunks(input.path) })
+  if (sent.asked && sent.impor.tahap === 'disusun') return sent
+  const impor = await resumeImpor(deps, actor, sent.impor, input.onProgress)
+  return { impor, asked: impor.tahap === 'disusun' ? await findAsked(runOf(register), impor) : sent.asked }
 }
 
 export function reportAsked(asked: Asked, input: ImporUsulanInput & { tujuan: string }): ImporUsulanReport {
   return { kode_keluar: 2, laporan: tellQuestion(asked, input), asked: describeQuietly(asked, input) }
 }
 
-function describeQuietly({ waiting, questions }: Asked, input: ImporUsulanInput) {
-  return describeAsked({ waiting, questions: withoutPeople(questions, input) })
+function describeQuietly(asked: Asked, input: ImporUsulanInput) {
+  return describeAsked({ ...asked, questions: withoutPeople(asked, input) })
 }
 
-/** The account of a checked file, and the options that would change it. */
-export async function reportAccount(run: ImporRun, impor: Impor, input: ImporUsulanInput): Promise<string[]> {
+/** The account of a checked file, the sheet's warnings, and the options that would change it. */
+export async function reportAccount(
+  run: ImporRun,
+  { impor, asked }: Settled,
+  input: ImporUsulanInput,
+): Promise<string[]> {
   const { account, told } = await openAccount(run, impor)
-  return account ? [...told, ...tellOpen(await findAssumed(run, impor), input), ...tellWays(account)] : []
+  return account ? [...told, ...tellWarnings(asked, input), ...tellWays(account)] : []
 }
 
 async function registerOf({ deps, actor }: Register): Promise<Partial<CheckInput>> {

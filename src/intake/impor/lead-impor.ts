@@ -8,12 +8,12 @@ import type { TableChoice } from '../../platform/lib/formats/table/table-questio
 import { type Anggaran, listAnggaran } from '../../core/kepesertaan/anggaran.ts'
 import type { ImporRun } from './store/impor-run.ts'
 import { type Impor, lockImpor, markTakenBack } from './store/impor-store.ts'
-import { settleSusunan } from './susunan/settle-susunan.ts'
+import type { Settled } from './susunan/settle-susunan.ts'
 import { saveSusunan } from './susunan/susunan-store.ts'
 import { villageOf } from './read/layout/susunan.ts'
 import { enqueueImpor } from './impor-jobs.ts'
 import { doorOf } from './list-kinds.ts'
-import { type ImporInput, mayImport, openKept, startImpor } from './run-impor.ts'
+import { type ImporInput, mayImport, openKept, receiveImpor } from './run-impor.ts'
 import { replaceHeld } from './store/held-files.ts'
 
 /** The source of a file whose sender named none. */
@@ -32,24 +32,17 @@ export function findAstray({ tahap, tujuan, susunan }: Impor): string | null {
   return tahap === 'disusun' && susunan?.jenis && doorOf(susunan.jenis) !== tujuan ? susunan.jenis : null
 }
 
-/** What the answers on a sheet call its list, if that belongs to another door. */
-export function findOtherKind({ tujuan, susunan }: Pick<Impor, 'tujuan' | 'susunan'>): string | null {
-  const kind = susunan?.jawaban?.['daftar'] ?? ''
-  return (doorOf(kind) ?? tujuan) === tujuan ? null : kind
-}
-
 /** Stores the encrypted file, and enqueues its job. */
 export async function takeFile(
   run: ImporRun,
   actor: Actor,
   input: ImporInput,
   canAsk = false,
-): Promise<Impor> {
+): Promise<Settled> {
   const nama_berkas = input.nama_berkas.replace(/[^\p{L}\p{N} ._()-]/gu, '_').slice(0, 200)
-  const started = await startImpor(run, actor, { ...input, nama_berkas, lewat_halaman: canAsk })
-  const impor = await settleSusunan(run, started, await openKept(run, started), { said: input.said, canAsk })
+  const { impor, asked } = await receiveImpor(run, actor, { ...input, nama_berkas, lewat_halaman: canAsk })
   if (impor.tahap !== 'selesai' && impor.tahap !== 'disusun') await run.act((act) => enqueueImpor(act, impor))
-  return impor
+  return { impor, asked }
 }
 
 /** Brings a page's file to the door of its kind, or lets it wait for an officer who has that door. Returns the next page. */
@@ -63,7 +56,7 @@ export async function leadFile(
   if (tujuan === 'pembayaran') return PAYMENTS_FORM + (await keepForForm(run, actor, input.chunks))
   const isOpen = doorOf(kind) !== tujuan || kind === 'penerima' || kind === 'pergi'
   const said = { ...input.said, ...(isOpen && { jenis: kind }) }
-  const impor = await takeFile(run, actor, { ...input, tujuan, said }, true)
+  const { impor } = await takeFile(run, actor, { ...input, tujuan, said }, true)
   const isAsked = impor.tahap === 'disusun' && !findAstray(impor)
   return `/petugas/impor/${impor.impor_id}${isAsked ? '/kolom' : CHECKED.includes(impor.tahap) ? '?lagi=ya' : ''}`
 }

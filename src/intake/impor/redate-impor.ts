@@ -42,7 +42,7 @@ export async function redateImpor(
   })
   const purpose = { tujuan, asal: asal ?? NO_SOURCE, terdaftar_sejak, tanggal }
   const said = susunan?.jenis ? { jenis: susunan.jenis } : {}
-  const next = await takeFile(run, actor, { ...purpose, nama_berkas, chunks, said }, true)
+  const { impor: next } = await takeFile(run, actor, { ...purpose, nama_berkas, chunks, said }, true)
   await run.act((act) => saveDraft(act, next, answers))
   return next
 }

@@ -40,23 +40,20 @@ import { READING } from './mend/earlier-reading.ts'
 import { saveCodes } from './store/save-codes.ts'
 import { storeRecords } from './store-records.ts'
 import { storedOf } from './store/stored-store.ts'
-import { type Account, hasOpenRows } from './account/account.ts'
+import type { Account } from './account/account.ts'
 import { saveAccount } from './account/account-store.ts'
-import { hasOpenGuard } from './susunan/ask-guards.ts'
 import type { Said } from './susunan/propose-susunan.ts'
 import { saveSusunan } from './susunan/susunan-store.ts'
-import { settleSusunan } from './susunan/settle-susunan.ts'
+import { settleChecked, type Settled, settleSusunan } from './susunan/settle-susunan.ts'
 import { compareFile } from './compare/compare-file.ts'
 import { isGone } from './mend/settle-left.ts'
 import { replaceHeld } from './store/held-files.ts'
-import { judgeWhole } from './susunan/judge-whole.ts'
 import { compareReadings, withdrawAttempts } from './store/replace-readings.ts'
 import { saveAbsent } from './compare/beda-store.ts'
-import { findAbsent } from './compare/find-absent.ts'
+import { findAbsences } from './compare/find-absent.ts'
 import { groupSecondCards } from './compare/group-second-cards.ts'
 import { openCards } from './store/given-cards.ts'
 import { placeRegistered } from './susunan/find-homes.ts'
-import { forgetConfirmed } from '../../core/table/office-layout.ts'
 
 export interface ImporInput {
   /** The file's bytes; the stream is read once. */
@@ -71,6 +68,8 @@ export interface ImporInput {
   terdaftar_sejak?: string | null
   /** How the sender wants it read. The same bytes with other wishes are another import. */
   said?: Said | undefined
+  /** Its program takes the columns as they are recognised, when the file has other names. */
+  acceptsColumns?: boolean | undefined
   /** A person sends it on a page. */
   lewat_halaman?: boolean | null
   /** The row that this file corrects. */
@@ -104,11 +103,20 @@ export async function runImpor(
   input: ImporInput,
   onProgress?: Progress,
 ): Promise<Impor> {
+  const { impor } = await receiveImpor(deps, actor, input)
+  return resumeImpor(deps, actor, impor, onProgress)
+}
+
+/** Stores a file, and decides how it is read. */
+export async function receiveImpor(deps: ImporDeps, actor: Actor, input: ImporInput): Promise<Settled> {
   const run: ImporRun = { ...deps, act: (fn) => runBulkAct(deps, actor, fn) }
+  const { said = {}, acceptsColumns, lewat_halaman } = input
   const begun = await startImpor(deps, actor, input)
-  const source = await openKept(run, begun)
-  const settled = await settleSusunan(run, begun, source, { said: input.said })
-  return resumeImpor(deps, actor, settled, onProgress, source)
+  return settleSusunan(run, begun, await openKept(run, begun), {
+    said,
+    acceptsColumns,
+    canAsk: Boolean(lewat_halaman),
+  })
 }
 
 /** Stores the encrypted file and the row of the import. From then on, the import can be resumed. */
@@ -179,12 +187,11 @@ export async function resumeImpor(
   actor: Actor,
   begun: Impor,
   onProgress?: Progress,
-  opened?: FileSource,
 ): Promise<Impor> {
   const deps = { ...given, keystore: rememberBlindIndex(given.keystore) }
   const run: ImporRun = { ...deps, act: (fn) => runBulkAct(deps, actor, fn) }
   try {
-    return await takeSteps(run, actor, begun, opened ?? (await openKept(run, begun)), onProgress)
+    return await takeSteps(run, actor, begun, await openKept(run, begun), onProgress)
   } catch (error) {
     // without the database it can't be noted, and the first error says more
     await run.act((act) => markStuck(act, begun)).catch(() => {})
@@ -200,14 +207,14 @@ async function takeSteps(
   onProgress?: Progress,
 ): Promise<Impor> {
   const reread = () => run.act((act) => getImpor(act, begun.impor_id))
-  const settled = await settleSusunan(run, begun, source)
+  const { impor: settled } = await settleSusunan(run, begun, source)
   if (settled.tahap === 'disusun') return settled
   if (settled.tahap === 'diperiksa') await checkStep(run, actor, settled, source)
   const checked = await reread()
   if (checked.tahap === 'ditinjau' || checked.tahap === 'disusun') return checked
   await storeRecords(run, checked, source, onProgress)
   const replaced = await compareReadings(run, checked, source)
-  const absences = await findAbsent(run, checked, source)
+  const absences = await findAbsences(run, checked, source)
   await run.act(async (act) => {
     if (!(await markDone(act, begun))) return
     for (const [earlier, how] of replaced) await replaceHeld(act, earlier, how)
@@ -233,7 +240,13 @@ export async function openKept({ files, act }: ImporRun, impor: Impor): Promise<
   return files.read(impor.impor_id, key)
 }
 
-async function checkStep(run: ImporRun, actor: Actor, sent: Impor, source: FileSource): Promise<void> {
+async function checkStep(
+  run: ImporRun,
+  actor: Actor,
+  sent: Impor,
+  source: FileSource,
+  mayRepeat = true,
+): Promise<void> {
   let impor = await placeRegistered(run, sent, source)
   const check = await checkRecords({
     ...{ source, tanggal: impor.tanggal, kamus: impor.kamus, wilayah: run.wilayah },
@@ -254,25 +267,13 @@ async function checkStep(run: ImporRun, actor: Actor, sent: Impor, source: FileS
     return
   }
   const { keys, account } = check
-  const judged = await judgeWhole(run, impor, source, account)
-  const susunan = judged ?? impor.susunan
-  const { kamus } = impor
-  const isNameless = susunan?.terlewat?.includes('kolom.nama_lengkap') && !susunan.tanpa_nama
-  const tanpa_nama = Boolean(isNameless) && account.people?.ditolak === keys.count
-  if (
-    susunan &&
-    (tanpa_nama ||
-      (susunan.tanya && (judged || hasOpenRows(account))) ||
-      (susunan.dijaga && hasOpenGuard({ account, susunan })))
-  ) {
-    await run.act(async (act) => {
-      await saveAccount(act, impor, account)
-      await saveSusunan(act, impor, { susunan: { ...susunan, tanya: false, tanpa_nama }, kamus }, 'disusun')
-      if (tanpa_nama) await forgetConfirmed(act, impor)
-    })
-    return
-  }
-  await saveCheck(run, { ...impor, susunan }, check, await countRecords(run, impor, source, keys))
+  const next = await settleChecked(run, impor, source, { account, mayRepeat })
+  if (!next) return saveCheck(run, impor, check, await countRecords(run, impor, source, keys))
+  await run.act(async (act) => {
+    if (next.tahap === 'disusun') await saveAccount(act, impor, account)
+    await saveSusunan(act, impor, next, next.tahap)
+  })
+  if (next.tahap === 'diperiksa') await checkStep(run, actor, { ...impor, ...next }, source, false)
 }
 
 /** After so many records, the page of the import says how far the check is. */
@@ -315,14 +316,12 @@ async function saveCheck(
 ): Promise<void> {
   await run.act(async (act) => {
     if ((await lockImpor(act, impor)).tahap !== 'diperiksa') return
-    const { susunan, kamus } = impor
-    if (susunan && account.unread) await saveSusunan(act, impor, { susunan, kamus }, 'diperiksa')
     await saveCodes(act, impor, keys)
     const leftOut = account.leftOut && { ...account.leftOut, rows: [] }
     await saveAccount(act, impor, {
       ...account,
       leftOut,
-      unread: susunan?.ditahan && account.unread,
+      unread: undefined,
       doubts: account.doubts && withoutQuotes(account.doubts),
     })
     await markChecked(act, impor, counts)

@@ -13,9 +13,9 @@ import { say } from '../../../platform/lib/language.ts'
 const cellOf = ({ impor_id }: Impor) => ({ table: 'impor', column: 'rincian_enc', id: impor_id })
 
 /** It quotes the file, so it is encrypted with the file's key. */
-export async function saveAccount(act: Act, impor: Impor, account: Account): Promise<void> {
+export async function saveAccount(act: Act, impor: Impor, account: Account | null): Promise<void> {
   const key = await getSubjectKey(act, fileKeyIdOf(impor))
-  const sealed = act.keystore.encryptField(key, cellOf(impor), JSON.stringify(account))
+  const sealed = account && act.keystore.encryptField(key, cellOf(impor), JSON.stringify(account))
   await sql`update impor set rincian_enc = ${sealed}, macet_di = null
     where impor_id = ${impor.impor_id} and kode_kabkota = ${impor.kode_kabkota}`.execute(act.tx)
 }

@@ -1,5 +1,6 @@
 import type { Account as TableAccount, RowFate } from '../../../platform/lib/formats/table/table-account.ts'
 import { headingKey } from '../../../platform/lib/formats/table/table-head.ts'
+import type { RowAt } from '../../../platform/lib/formats/table/sheet.ts'
 import { readDigits } from '../../../platform/lib/fields/nik.ts'
 import type { ChosenColumn, LeftOut } from '../../../platform/lib/formats/table/table-reading.ts'
 import { readOptionalCell } from '../../../core/penduduk/cells/cell.ts'
@@ -44,7 +45,7 @@ export interface Account extends Pick<TableAccount, 'format' | 'rows' | 'hidden'
   unaided?: Tally['unaided']
   staying?: Tally['staying']
   reporting?: readonly number[]
-  /** What the check found in a long file's unread columns. It quotes the file, so it is kept only for one that waits or is held. */
+  /** What the check found in a long file's unread columns. It quotes the file, so it is kept only for one that waits. */
   unread?: readonly ChosenColumn<Kolom>[] | undefined
   /** Rows whose NIK somebody else has too. Only the check knows. */
   holders?: Rows
@@ -147,6 +148,12 @@ export function placeRow(
   const read = account?.sheets.filter(({ isRead }) => isRead) ?? []
   const sheet = read.length > 1 ? read.findLast(({ after }) => after < baris) : undefined
   return { lembar: sheet?.nama ?? null, baris: baris - (sheet?.after ?? 0) }
+}
+
+/** An import counts its rows on through its sheets. */
+export function findRow(number: number, { account: { sheets } }: { account: Account }): RowAt {
+  const sheet = sheets.findLastIndex(({ isRead, after }) => isRead && after < number)
+  return { sheet, baris: number - (sheets[sheet]?.after ?? 0) }
 }
 
 /** "5", or "5 di lembar Dusun 2". */

@@ -3,6 +3,7 @@ import { say } from '../../../platform/lib/language.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
 import { tellNikCount } from '../../../platform/lib/formats/table/table-reading.ts'
 import { formatNote } from '../../../core/table/table-row-notes.ts'
+import { SKIP } from '../../../core/table/table-sheets.ts'
 import { ALL_ROWS } from '../../../core/table/table-splits.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import { countRows, type Rows } from '../check/guard.ts'
@@ -64,12 +65,15 @@ export function tellBriefly(account: Account, told: Told): string[] {
   return tellImpor({ ...account, examples: {}, words: [], leftOut: undefined }, told, true)
 }
 
-/** The columns that left rows out, and those that a program has passed by though a page would ask. */
+/** The columns that left rows out, and those that an earlier version passed by for a program. */
 function tellUnread({ columns, refusals }: Account, susunan: Susunan | null, isPage: boolean): string[] {
   const { jawaban = {}, terlewat = [] } = susunan ?? {}
   return columns.flatMap(({ judul, place, kolom }) => {
     if (kolom !== '') return []
-    if ((jawaban[`saring.${place}`] || ALL_ROWS) !== ALL_ROWS)
+    const leavesOut = Object.keys(jawaban).some(
+      (one) => one.startsWith(`saring.${place}.`) && jawaban[one] === SKIP,
+    )
+    if ((jawaban[`saring.${place}`] || (leavesOut && !isPage ? SKIP : ALL_ROWS)) !== ALL_ROWS)
       return `Kolom "${judul}" menentukan baris yang dibaca.${isPage ? '' : ` Jawaban saring.${place}=semua membaca semuanya.`}`
     if (refusals?.answers.includes(`saring.${place}=${ALL_ROWS}`)) return []
     if (terlewat.includes(`saring.${place}`))

@@ -5,6 +5,7 @@ import type { FileSource } from '../../../platform/lib/formats/csv/csv-file.ts'
 import { splitAddress } from '../../../core/penduduk/cells/split-address.ts'
 import { findFaktaBulk } from '../../../core/penduduk/open-individu.ts'
 import { CHECK } from '../../../core/table/checks/row-checks.ts'
+import { findAccount } from '../account/account-store.ts'
 import { NOT_STORED } from '../read/values/codes.ts'
 import type { ImporRun } from '../store/impor-run.ts'
 import { findMasks, type Impor, isListOfGone } from '../store/impor-store.ts'
@@ -38,25 +39,32 @@ type Resident = Beda['person'] & {
  * Whom a stored file of residents lacks. OpenSID's export leaves out the dead and the moved. Only somebody whom the same source
  * had before can be missed, unless the sender calls the file whole. Writes nothing.
  */
-export async function findAbsent(run: ImporRun, impor: Impor, source: FileSource): Promise<Absences> {
+export async function findAbsences(run: ImporRun, impor: Impor, source: FileSource): Promise<Absences> {
   const none: Absences = { absent: [], returned: [] }
   const isWhole = Boolean(impor.susunan?.jawaban?.[CHECK.whole])
   if (!isOfResidents(impor) || (!isWhole && impor.jumlah > MOST_UNASKED)) return none
   const residents = await run.act((act) => findResidents(act, impor, isWhole))
   if (residents.length === 0) return none
-  if (residents.some((one) => !one.isListed && !one.isAsked)) {
+  const mayLack = isWhole || !(await run.act((act) => hasRowsLeftOut(act, impor)))
+  if (mayLack && residents.some((one) => !one.isListed && !one.isAsked)) {
     const unstored = await findUnstored(run, impor, source)
     for (const one of residents) one.isListed ||= unstored.has(one.individu_id)
   }
   const absent: Resident[][] = []
   for (const own of Map.groupBy(residents, (one) => one.kode_desa).values())
-    if (own.some((one) => one.isListed) && own.some((one) => !one.isListed && !one.isAsked))
+    if (mayLack && own.some((one) => one.isListed) && own.some((one) => !one.isListed && !one.isAsked))
       absent.push(await run.act((act) => findLacking(act, impor, own, isWhole)))
   const back = residents.filter((one) => one.isListed && one.isAsked).map((one) => one.individu_id)
   const asked = await run.act((act) =>
     findBeda(act, sql`b.individu_id = any (${uuids(back)}) and b.hal = 'absen' and b.pengganti_id is null`),
   )
   return { absent: absent.flat(), returned: asked.filter(({ tanggal }) => tanggal <= impor.tanggal) }
+}
+
+/** Whoever is not among its read rows may stand in the others. */
+async function hasRowsLeftOut(act: Act, impor: Impor): Promise<boolean> {
+  const { rows = {} } = (await findAccount(act, impor)) ?? {}
+  return Boolean(rows.tersembunyi || rows.disaring || rows.bagian_lain)
 }
 
 function isOfResidents(impor: Impor): boolean {

@@ -54,7 +54,7 @@ export async function hasOthers({ tx }: Act, { sidik_bi }: Impor): Promise<boole
 }
 
 /** The members of each row's family card; of a crowd, those with a like name. */
-export const findOnCard: Search = async (act, list) => {
+export async function findOnCard(act: Act, list: readonly RowToStore[]): Promise<Pair[]> {
   const rowsOf = Map.groupBy(
     list.filter(({ read }) => read.no_kk_well_formed),
     ({ read }) => read.no_kk,

@@ -87,7 +87,7 @@ export async function matchPeople(act: Act, list: readonly RowToStore[], context
   // most members of a card have a row of their own
   const isRival = ([{ read }, [one]]: Pair): boolean =>
     isSameName(read.nama_lengkap, nameOf.get(one?.individu_id ?? '') ?? read.nama_lengkap)
-  const near = [...pairs, ...(await findOnCard(act, open(), impor)).filter(isRival)]
+  const near = [...pairs, ...(await findOnCard(act, open())).filter(isRival)]
   const judging = { ...context, known: matches.known }
   const judged = await judgePairs(act, near, judging)
   settle(matches, judged, ['sama'])

@@ -49,7 +49,7 @@ import { listKept } from '../take-back/list-kept.ts'
 import { findTarik, listOwnTarik } from '../take-back/tarik-store.ts'
 import type { TakeBack } from './take-back-section.tsx'
 import { addSusunanPage } from './susunan-routes.tsx'
-import { acceptColumns, describeAsked, findAsked, findAssumed } from '../susunan/answer-program.ts'
+import { describeAsked, findAsked, findAssumed } from '../susunan/answer-program.ts'
 import { readSentAnswers } from './sent-answers.ts'
 import { templateXlsx } from '../read/template.ts'
 import { villagesOf } from './village-field.tsx'
@@ -120,11 +120,13 @@ function addUpload(app: FastifyInstance, deps: ImporDeps): void {
     const said = { jawaban: readSentAnswers(request.query, request.headers) }
     const input = { nama_berkas, tanggal, kamus, said, ...purpose, chunks: bodyOf(request) }
     const run = runOf(deps, request)
-    const taken = await takeFile(run, requireActor(request), input)
-    const { impor, asked } = await acceptColumns(run, requireActor(request), taken, kolom_benar === 'ya')
+    const { impor, asked } = await takeFile(run, requireActor(request), {
+      ...input,
+      acceptsColumns: kolom_benar === 'ya',
+    })
     reply.header('location', `/impor/${impor.impor_id}`)
-    const open = asked ? describeAsked(asked) : await describeAssumed(run, impor)
-    return sendAnswer(reply, jsonAnswer({ ...answerOf(impor), ...open }, 202))
+    const open = asked && impor.tahap === 'disusun' ? describeAsked(asked) : await describeAssumed(run, impor)
+    return sendAnswer(reply, jsonAnswer({ ...answerOf(impor), ...open, peringatan: asked?.warnings }, 202))
   })
   routes.post(IMPOR, { bodyLimit: UPLOAD_BYTES_MAX }, async (request, reply) => {
     const { fields, name, chunks } = await readUpload(request, new Problem('impor.berkas_terlalu_besar'))

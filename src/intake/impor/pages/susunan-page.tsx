@@ -10,28 +10,25 @@ import { requireActor } from '../../../platform/http/session.ts'
 import type { Sheet, SheetCheck } from '../../../platform/lib/formats/table/sheet.ts'
 import { CHECK } from '../../../core/table/checks/row-checks.ts'
 import { OFFICE_LAYOUT } from '../../../core/table/draft-layout.ts'
-import { tellColumn, withPlaces } from '../../../core/table/table-choose.ts'
+import { withPlaces } from '../../../core/table/table-choose.ts'
 import { noteReplacing } from '../../../core/table/table-rivals.ts'
 import { scopeOf } from '../../../core/wilayah/scope.ts'
-import { columnLabel, kolomOf } from '../../../core/table/vocabulary/column-names.ts'
-import { findClashes } from '../read/layout/twin-columns.ts'
+import { kolomOf } from '../../../core/table/vocabulary/column-names.ts'
 import { isFamilyAid } from '../register/aid.ts'
 import { formatReadRows, SHOWN_ROWS } from '../check/lapse-dismissals.ts'
 import { labelColumn } from './label-column.ts'
 import { formatHeads } from '../read/layout/said-heads.ts'
-import { listHeadFields, noteHeadless, SHOWN_HEADS } from '../susunan/choose-heads.ts'
+import { listHeadFields, SHOWN_HEADS } from '../susunan/choose-heads.ts'
 import type { Clue } from '../susunan/guess-columns.ts'
 import type { Stage, Impor } from '../store/impor-store.ts'
 import type { Waiting } from '../account/survey-file.ts'
 import { tellBriefly } from '../account/tell-account.ts'
 import type { ImporRun } from '../store/impor-run.ts'
 import { listNamingColumns } from '../susunan/fill-program.ts'
-import { toAsking } from '../susunan/fill-sheet.ts'
-import { listImportShapeChecks } from '../susunan/fill-shapes.ts'
+import { toAsking } from '../susunan/doubt.ts'
 import { withoutShapeHolds } from '../../../core/table/checks/shape-holds.ts'
 import { offerRanges } from '../susunan/offer-ranges.ts'
 import { listSheetFields } from '../susunan/sheet-fields.ts'
-import { listSheetNotices } from '../susunan/sheet-notices.ts'
 import { listUnreadTitles } from '../susunan/unread-titles.ts'
 import { Families } from './account-section.tsx'
 import { formatRankApproval } from './stored-section.tsx'
@@ -39,10 +36,10 @@ import { villagesOf } from './village-field.tsx'
 import { isUnconfirmed } from '../store/held-files.ts'
 import type { OpenRows } from '../sheet/open-rows.ts'
 import { tellRefusal } from '../read/refusal.ts'
-import { noteNewPeople } from '../susunan/note-new-people.ts'
-import { noteOldTitles } from '../susunan/note-old-titles.ts'
 import { readTitle } from '../read/layout/titles.ts'
-import { findOtherKind, mayTake } from '../lead-impor.ts'
+import { mayTake } from '../lead-impor.ts'
+import { findOtherKind } from '../list-kinds.ts'
+import { listChecks, noteDoubled } from '../sheet/read-sheet.ts'
 import { NOT_A_PROPOSER } from './upload-form.tsx'
 
 export interface SusunanProps {
@@ -144,17 +141,7 @@ function sheetOf(props: SusunanProps): Sheet {
       asking,
       villages.map(({ value, text }) => ({ nilai: value, label: text })),
     ),
-    checks: [
-      ...props.faults,
-      ...noteDoubled(waiting),
-      ...noteHeadless(waiting),
-      ...noteOldTitles(impor, waiting),
-      ...rows.checks,
-      ...(findOtherKind({ ...impor, susunan: waiting.susunan }) ? [] : listImportShapeChecks(asking)),
-      ...noteNewPeople(asking, rows.hasNew),
-      ...listSheetNotices(asking),
-      ...listNotices(props),
-    ],
+    checks: [...props.faults, ...listChecks(asking, impor, rows), ...listNotices(props)],
   }
 }
 
@@ -194,17 +181,6 @@ function namesFamilyAid({ impor, waiting: { susunan, account } }: SusunanProps):
   const titled = account.doubts?.sections?.flatMap(({ subject, meaning }) => [subject ?? '', meaning]) ?? []
   const isNamed = [...susunan.kolom, ...titled].some((one) => isFamilyAid(one.toUpperCase()))
   return impor.tujuan !== 'usulan' && (isNamed || susunan.jenis === 'penerima')
-}
-
-function noteDoubled({ layout, susunan, columns }: Waiting): SheetCheck[] {
-  return [...findClashes(layout, susunan)].map(([name, places]) => {
-    const judul = columns
-      .filter(({ place }) => places.includes(place))
-      .map((one) => `"${tellColumn(one)}"`)
-      .join(', ')
-    const text = say('isi_lembar.dua_kali', { judul, kolom: columnLabel(name) })
-    return { state: 'gagal', isAbove: true, text, column: Math.max(...places) }
-  })
 }
 
 function listFaults(galat: Problem, waiting: Waiting, questions: readonly TableQuestion[]) {

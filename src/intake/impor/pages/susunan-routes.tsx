@@ -20,7 +20,8 @@ import { withPlaces } from '../../../core/table/table-choose.ts'
 import { takeRange } from '../../../core/table/sheet-ranges.ts'
 import type { Waiting } from '../account/survey-file.ts'
 import { listLapsed, SHOWN_ROWS } from '../check/lapse-dismissals.ts'
-import { findOtherKind, leadImpor } from '../lead-impor.ts'
+import { leadImpor } from '../lead-impor.ts'
+import { findOtherKind } from '../list-kinds.ts'
 import { DATA_DAY, mayRedate, redateImpor } from '../redate-impor.ts'
 import type { ImporRun } from '../store/impor-run.ts'
 import type { Impor } from '../store/impor-store.ts'
@@ -31,9 +32,7 @@ import { answerSheet } from '../susunan/fill-sheet.ts'
 import { findDraft, saveDraft } from '../susunan/keep-draft.ts'
 import { SusunanPage, type SusunanProps } from './susunan-page.tsx'
 import { openRows } from '../sheet/open-rows.ts'
-import type { Confirmed } from '../susunan/susunan-store.ts'
-import { fillShapes } from '../susunan/fill-shapes.ts'
-import { fillRegistered } from '../susunan/fill-registered.ts'
+import { readSheet } from '../sheet/read-sheet.ts'
 
 type Opened = { run: ImporRun; impor: Impor }
 type OpenRun = (request: FastifyRequest, impor_id: string) => Promise<Opened>
@@ -45,7 +44,7 @@ export function addSusunanPage(app: FastifyInstance, path: string, openRun: Open
   const url = `${path}/:impor_id/kolom`
   routes.get(url, { schema }, async (request, reply) => {
     const opened = await openOwn(openRun, request, request.params.impor_id)
-    const read = await readSheet(opened, await opened.run.act((act) => findDraft(act, opened.impor)))
+    const read = await readForm(opened, await opened.run.act((act) => findDraft(act, opened.impor)))
     return sendAnswer(reply, await showSheet({ ...opened, request, path, ...read, galat: null }, readView()))
   })
   const body = Type.Record(Type.String(), Type.String({ maxLength: 400 }))
@@ -55,7 +54,7 @@ export function addSusunanPage(app: FastifyInstance, path: string, openRun: Open
     const form = withPressed(request.body, isAnswer)
     // the first form, sent twice, starts no second import
     if (opened.impor.tahap !== 'disusun' && !form['ulang']) throw new Problem('impor.tidak_ada')
-    const read = await readSheet(opened, form)
+    const read = await readForm(opened, form)
     const { impor, waiting } = read
     const kind = findOtherKind({ ...impor, susunan: waiting.susunan })
     if (kind && form[NEXT_VIEW] === undefined)
@@ -83,11 +82,6 @@ export function addSusunanPage(app: FastifyInstance, path: string, openRun: Open
   })
 }
 
-/** Also a file that a program sent, or an earlier version read, is checked once an officer opens its sheet. */
-function withChecks({ susunan, kamus }: Confirmed): Confirmed {
-  return { kamus, susunan: { ...susunan, menahan: true, tanpa_tanda: true } }
-}
-
 async function showSheet(props: Omit<SusunanProps, 'rows'>, view: SheetView): Promise<Answer> {
   const { waiting } = props
   const rows = await openRows(props.run, props.impor, waiting, view)
@@ -103,7 +97,7 @@ interface Read extends Pick<SusunanProps, 'impor' | 'waiting' | 'faults'> {
 }
 
 /** Reads a file with what its form says, and with the sheet's guesses for the rest. */
-async function readSheet(
+async function readForm(
   { run, impor: stored }: Opened,
   form: Readonly<Record<string, string>>,
 ): Promise<Read> {
@@ -121,10 +115,13 @@ async function readSheet(
 }
 
 async function readAnswered(run: ImporRun, impor: Impor, answers: TableAnswers): Promise<Waiting> {
-  const said = await openWaiting(run, impor, (proposed, layout) =>
-    answerSheet(pickAnswers(answers), withChecks(proposed), layout),
+  const said = await openWaiting(
+    run,
+    impor,
+    ({ susunan: { oleh_program: _seen, ...susunan }, kamus }, layout) =>
+      answerSheet(pickAnswers(answers), { susunan, kamus }, layout),
   )
-  return fillShapes(run, impor, await fillRegistered(run, impor, said))
+  return readSheet(run, impor, said)
 }
 
 /** Problem impor.tidak_ada for a file that another officer has sent. */

@@ -33,7 +33,7 @@ interface Pass {
 
 type Walk = SheetWalk<PersonRecord>
 
-/** Returns a function that adds the checks which need no register to the walk over a sheet. An ordinary program's file has none. */
+/** Returns a function that adds the checks which need no register to the walk over a sheet. A file that was stored without a sheet has none. */
 export function walkChecker(pass: Pass): (walk: Walk, sheet: number) => Walk {
   const { susunan, kolom, tally } = pass
   if (!susunan.menahan && !susunan.jawaban?.[CHECK.count]) return (walk) => walk

@@ -167,9 +167,9 @@ function namesPlace(one: SheetLayout): boolean {
 /** The one village that labels give the whole list, when its sender has chosen the list's village on the sheet. */
 function findOverruled(
   lists: readonly SheetLayout[],
-  { ditampilkan, jawaban, kolom }: Susunan,
+  { ditampilkan, oleh_program, jawaban, kolom }: Susunan,
 ): string | null {
-  if (!ditampilkan || !jawaban?.['kode_desa'] || hasPlace(kolom)) return null
+  if (!ditampilkan || oleh_program || !jawaban?.['kode_desa'] || hasPlace(kolom)) return null
   const named = lists.flatMap(({ sample, head }) => {
     const labels = sample.flatMap(({ cells, baris }) => {
       const nama = readLabels(cells)?.nama_desa
@@ -210,7 +210,7 @@ interface Pass extends Reading {
 async function openList(one: SheetLayout, pass: Pass): Promise<SheetWalk<PersonRecord>> {
   const { layout, susunan, tally } = pass
   const n = layout.sheets.indexOf(one)
-  // a program's file keeps its sections, and so does one that was stored with an answer about this line
+  // a file that was stored without a sheet keeps its sections, and so does one with an answer about this line
   const maySumUp = ({ baris }: { baris: number }): boolean =>
     susunan.ditampilkan === true && !susunan.jawaban?.[sectionParameter(n, baris)]
   const rows = new SheetRows(withTwinsMoved(one, susunan.kolom), susunan.lembar === undefined, maySumUp)
@@ -381,7 +381,7 @@ function writtenStep({
   }
 }
 
-/** A program's proposal is stored, and kept from the lists. Any other row waits: a register's aid is approved as a whole. */
+/** Such a row waits. An earlier version stored a program's proposal, and kept it from the lists. */
 function holdRefused(person: PersonRecord, { kolom, susunan, tally }: Pass): void {
   if (!person.refusal) return
   // the refusal is then why it waits, and not the remark that reports it gone

@@ -36,11 +36,11 @@ export async function imporRegister(
 ): Promise<ImporUsulanReport> {
   const run: ImporRun = { ...deps, act: (fn) => runBulkAct(deps, actor, fn) }
   const { impor: checked, asked } = await sendFile(input, { deps, actor })
-  if (asked) return reportAsked(asked, input)
+  if (asked && checked.tahap === 'disusun') return reportAsked(asked, input)
   const penolakan = refusalOf(checked)
   if (penolakan) return refused(penolakan)
   if (input.hasil !== undefined) await writeResult(input.hasil, await openResult(run, checked))
-  const account = await reportAccount(run, checked, input)
+  const account = await reportAccount(run, { impor: checked, asked }, input)
   if (checked.tahap === 'ditinjau' && input.approver === null) {
     const { records } = await openResult(run, checked)
     const families =

@@ -8,6 +8,7 @@ import type {
 import { say } from '../../../platform/lib/language.ts'
 import { decidingCellFinder } from '../../../core/table/table-splits.ts'
 import type { Waiting } from '../account/survey-file.ts'
+import { checkWhole } from '../check/check-whole.ts'
 import { listSheetChecks } from '../check/sheet-checks.ts'
 import { openNames } from '../mend/tell-ralat.ts'
 import { GIVES } from '../read/layout/arrange-cells.ts'
@@ -22,7 +23,7 @@ import { type Impor, isChecked } from '../store/impor-store.ts'
 import { judgeBlock } from './judge-block.ts'
 import { readBlock } from './read-block.ts'
 import type { Verdict, Verdicts } from './verdict.ts'
-import { findOtherKind } from '../lead-impor.ts'
+import { findOtherKind } from '../list-kinds.ts'
 import { rangeReader, TAKES_PART } from '../../../core/table/sheet-ranges.ts'
 import { findRefusingColumn, quoteDoubt } from '../read/doubt-rows.ts'
 import { leftOutWordFinder } from '../read/list-steps.ts'
@@ -89,7 +90,8 @@ export async function openRows(
     nama,
     isRead: isJoined || (susunan.lembar?.includes(n) ?? false),
   }))
-  const checks = await listSheetChecks(run, sent, waiting, verdicts)
+  const ofWhole = verdicts.size > 0 ? await checkWhole(run, impor, account) : []
+  const checks = listSheetChecks(waiting, verdicts, ofWhole)
   const hasNew = [...verdicts.values()].some(({ kind }) => kind === 'baru')
   return { page: { ...page, sheets }, checks, hasNew, refusal }
 }

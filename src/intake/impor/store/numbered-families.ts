@@ -15,7 +15,7 @@ import { isAlike } from '../compare/judge-person.ts'
 /** The numbered families of a whole file, by their rows: members may stand anywhere in it. */
 export async function readNumberedFamilies(
   records: ReadRecords,
-  { sidik_bi, kamus, tanggal }: Impor,
+  { sidik_bi, kamus, tanggal }: Pick<Impor, 'sidik_bi' | 'kamus' | 'tanggal'>,
 ): Promise<ReadonlyMap<number, CardlessFamily>> {
   let numbers: FamilyNumbers | undefined
   let read: ReturnType<typeof barisReader> | null = null

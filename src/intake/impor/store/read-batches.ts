@@ -29,6 +29,12 @@ export interface Columns {
   diedAt: number
 }
 
+/** What reading its records needs of an import. */
+export type Batched = Pick<
+  Impor,
+  'tujuan' | 'kamus' | 'tanggal' | 'kursor' | 'sidik_bi' | 'mengganti_id' | 'mengganti_baris'
+>
+
 export type Batch = Columns & { list: Unmasked[] }
 
 /** Reads records after the cursor, about BATCH at a time, and does not split a family whose rows follow each other. */
@@ -37,7 +43,7 @@ export async function* readBatches(run: ImporRun, impor: Impor, source: FileSour
 }
 
 /** The same for records that are arranged already. */
-export async function* batchRecords(run: ImporRun, impor: Impor, open: ReadRecords): AsyncGenerator<Batch> {
+export async function* batchRecords(run: ImporRun, impor: Batched, open: ReadRecords): AsyncGenerator<Batch> {
   let header: Header | null = null
   let extra: ExtraColumns = new Map()
   let read: ReturnType<typeof barisReader> | null = null
@@ -83,7 +89,7 @@ export async function* batchRecords(run: ImporRun, impor: Impor, open: ReadRecor
 /** The records with their people's facts and wishes. */
 export function withFacts(
   list: readonly Unmasked[],
-  { impor, header, extra }: Columns & { impor: Impor },
+  { impor, header, extra }: Columns & { impor: Batched },
 ): RowToStore[] {
   const rows = list.map((row) => Object.assign(row, { fakta: individuOf(row, header, impor.tanggal) }))
   return withWishes(rows, extra, impor.tanggal)
@@ -92,7 +98,7 @@ export function withFacts(
 /** A corrected row stays in the numbered family of the row that it corrects. */
 async function findMendedCardlessFamily(
   run: ImporRun,
-  { mengganti_id, mengganti_baris }: Impor,
+  { mengganti_id, mengganti_baris }: Batched,
 ): Promise<ReadonlyMap<number, CardlessFamily> | undefined> {
   const original = mengganti_id && (await run.act((act) => findImpor(act, mengganti_id)))
   if (!original) return undefined

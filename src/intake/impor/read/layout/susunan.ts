@@ -47,7 +47,7 @@ export interface Susunan {
   pintu?: Tujuan
   /** Signs around a NIK or card are dropped. A file that was checked without this keeps its numbers. */
   tanpa_tanda?: boolean
-  /** Its sender has seen the sheet, so a failed check holds its rows. */
+  /** A failed check holds its rows. A file that was checked without this keeps them. */
   menahan?: boolean
   /** The columns of days that no heading names. Read as the day of death, one dates a death but reports none. */
   kolom_hari?: readonly number[]
@@ -71,19 +71,19 @@ export interface Susunan {
   dipastikan?: readonly string[]
   /** In what an office remembers: the columns that were only guessed, and are guessed anew for each file. */
   ditebak?: readonly number[]
-  /** The questions about unread columns that a program has not answered. */
+  /** A program sent it, and nobody has seen its sheet. */
+  oleh_program?: boolean
+  /** The questions about unread columns that an earlier version passed over for a program. */
   terlewat?: readonly string[]
-  /** The check found nobody to store without names, so a program is asked for their column too. */
-  tanpa_nama?: boolean
   /** False: the file waits for its open questions only, and a program need not confirm its columns. */
   ragu?: boolean
   /** The officer has seen only the beginning of a long file, and is asked about what the check finds further down. */
   tanya?: boolean
-  /** The questions about who is meant that a page would have asked, and its program has not answered. */
+  /** The questions about who is meant that an earlier version did not ask a program. */
   diandaikan?: readonly string[]
-  /** A program sent it, so a row whose own words refuse its person is held. A file that was checked without this keeps its rows. */
+  /** An earlier version read it for a program, and held the proposal of a row whose own words refuse its person. */
   per_baris?: boolean
-  /** Its sender has seen the sheet, where such a row waits unstored. A file that was checked without this keeps its rows. */
+  /** It is read as its sheet shows it, where such a row waits unstored. A file that was checked without this keeps its rows. */
   ditampilkan?: boolean
   /** The answers that give card numbers, encrypted: see `withCards`. */
   kartu_enc?: string
