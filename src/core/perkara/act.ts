@@ -15,7 +15,7 @@ import { claimFiles } from './claim-files.ts'
 import type { CaseCorrection, Correction } from './undo/correction.ts'
 import { Bacaan } from './fields.ts'
 import type { LookAbout, Section } from './look.ts'
-import { type ActTable, keepReading, pinReading, withoutPinned } from '../table/table-act.ts'
+import { type ActTable, keepReading, pinReading, withoutPinned, withSheet } from '../table/table-act.ts'
 import { endUsul, findUsul, ownKabkota, proposeAct, type Usul, lockUsul } from './approval/usul-store.ts'
 import { readOffice } from './read-input.ts'
 import type { Begun, Perkara } from './perkara-store.ts'
@@ -325,6 +325,8 @@ async function callOffice<F extends TProperties, R extends TSchema>(
   const requireSigned = async (input: OfficeInput<F>) => {
     if (spec.tanda) await requireTanda(act, { ...input, tindakan, ...(await spec.tanda(act, input)) })
   }
+  // only the API's calls may wait
+  const asOnPage = (input: OfficeInput<F>) => (table && act.mayWait ? withSheet(act, table, input) : input)
   const { peran } = act.actor
   const first = (spec.pairs && (await findProposed(act, tindakan, sent))?.peran) ?? peran
   const { oleh, kedua } = takersOf(spec, act.luar, first)
@@ -339,7 +341,7 @@ async function callOffice<F extends TProperties, R extends TSchema>(
     // what the ministry has proposed may lie on a worker that is down
     if (kedua !== peran && !isInReach(act.tx, NASIONAL)) throw new WorkerDown()
     if (kedua !== peran) throw new Problem('perkara.tanpa_paraf', { peran: kedua })
-    const input = await readSent(act, spec, sent, null)
+    const input = await asOnPage(await readSent(act, spec, sent, null))
     await spec.check?.(act, input)
     await requireSigned(input)
     const place = await spec.pairs?.find((pair) => pair.kedua === peran)?.placeOf?.(act, input)
@@ -359,9 +361,10 @@ async function callOffice<F extends TProperties, R extends TSchema>(
   if (!mayTake) throw new Problem('perkara.peran_lain', { peran: oleh[0] })
   // an approval is used once; an act that hands something over finds its own result again
   if (proposed?.diambil_pada && !spec.hands) return []
-  const input = await readSent(act, spec, sent, proposed)
+  const given = await readSent(act, spec, sent, proposed)
+  const input = proposed ? given : await asOnPage(given)
   await requireSigned(input)
-  const answers = proposed ? null : { tindakan, input, kode_kabkota: ownKabkota(act) }
+  const answers = proposed ? null : { tindakan, input: given, kode_kabkota: ownKabkota(act) }
   if (answers) await (spec.isClaimedLast ? lockAnswers : claimAnswers)(act, answers)
   const hasil = await spec.run(proposed ? { ...act, isSeconded: true } : act, input, proposed)
   if (answers && spec.isClaimedLast) await claimAnswers(act, answers)

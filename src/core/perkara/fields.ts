@@ -36,11 +36,11 @@ export const TableField = Type.String({
   [ERASURE]: 'rewritten',
 })
 export const TABLE_PARAMETER =
-  /^(kolom|kata|lembar|semua|tersembunyi|dicoret|saring|bagian|rentang|periksa|keliru)(\.[a-z0-9_]{1,40}){0,4}$/
+  /^(kolom|kata|lembar|semua|tersembunyi|dicoret|saring|bagian|rentang|periksa|keliru|jawab(?=\.))(\.[a-z0-9_]{1,40}){0,4}$/
 /** The sender's answers about how its table is read, by their parameter. Every act with a `table` has this field. */
 export const Bacaan = Type.Record(
   Type.String({ pattern: TABLE_PARAMETER.source }),
-  Type.String({ maxLength: 100, pattern: '^[^\\u0000]*$' }),
+  Type.String({ maxLength: 1_000, pattern: '^[^\\u0000]*$' }),
   { maxProperties: 2_000, additionalProperties: false },
 )
 /**

@@ -18,7 +18,7 @@ import { surveyTable } from './table-survey.ts'
 import { noteRanges } from './table-fates.ts'
 import { noteAssumed } from './table-assumed.ts'
 import type { Hold } from './checks/row-checks.ts'
-import { isOnSheet } from './sheet-answers.ts'
+import { isSeenOnSheet } from './sheet-answers.ts'
 
 const MOST_FAULTS = 50
 /** The answer to the question `keliru`. */
@@ -186,7 +186,7 @@ export function refuseRows(
 }
 
 function isSkipping({ answers }: Pick<Reading, 'answers'>, { skips }: Skipping): boolean {
-  if (skips === 'onSheet') return isOnSheet(answers)
+  if (skips === 'onSheet') return isSeenOnSheet(answers)
   return skips === 'always' || (skips === 'onRequest' && answers['keliru'] === SKIP_WRONG)
 }
 

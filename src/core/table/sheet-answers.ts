@@ -1,13 +1,25 @@
 import type { TableAnswers } from '../../platform/lib/formats/table/table-question.ts'
 import { hashWord } from './table-words.ts'
 
-/** A page sends `saring=lembar`: its sender sees the sheet, so guesses fill in what she has not said. */
+/** An officer's table is read with `saring=lembar`: guesses fill in what she has not said. */
 export const ON_SHEET = 'lembar'
 /** The same reading with its guesses spelled out. */
 const PINNED = 'lembar_tetap'
 
+/** Nobody has seen the sheet of a reading with this answer, so the office does not remember it. */
+export const BY_PROGRAM = { 'periksa.pengirim': 'program' } as const
+
+export function isByProgram(answers: TableAnswers): boolean {
+  return answers['periksa.pengirim'] === BY_PROGRAM['periksa.pengirim']
+}
+
 export function isOnSheet(answers: TableAnswers): boolean {
   return answers['saring'] === ON_SHEET || answers['saring'] === PINNED
+}
+
+/** Has its sender seen what became of each row? */
+export function isSeenOnSheet(answers: TableAnswers): boolean {
+  return isOnSheet(answers) && !isByProgram(answers)
 }
 
 /** The sender's own answers. A guess that she has left as it was settles no doubt, and no layout keeps it. */

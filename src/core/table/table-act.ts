@@ -2,7 +2,9 @@ import type { Act } from '../../platform/audit/act.ts'
 import type { FoundColumn, NamedLayout } from '../../platform/lib/formats/table/named-layout.ts'
 import type { TableAnswers } from '../../platform/lib/formats/table/table-question.ts'
 import { guessNik } from './guess-nik.ts'
-import { isOnSheet } from './sheet-answers.ts'
+import { withButtons } from './checks/ask-checks.ts'
+import { answerAsSheet } from './program-reading.ts'
+import { isByProgram, isOnSheet } from './sheet-answers.ts'
 import { findLayoutMarks, keepOfficeLayout, listDoorLayouts } from './office-layout.ts'
 import { refuseFile, type TableKind } from './read-table.ts'
 import { isVerdict, listColumns, UNREAD } from './table-columns.ts'
@@ -27,6 +29,8 @@ export interface ActTable<I> {
   field: string
   /** Checks that the officer may send it, and opens it with `openReading`. Null when an optional table was not sent. */
   open: (act: Act, input: I & Answered) => Promise<Reading | null>
+  /** The same, where `open` also tries the rows against the register. */
+  openFile?: (act: Act, input: I & Answered) => Promise<Reading>
 }
 
 /** One act opens its file several times: to ask, to show and to store it. */
@@ -70,7 +74,7 @@ function withAssumed<C extends string>(reading: Reading<C>, sent: TableAnswers =
   const { grants, verdict } = reading.wanted
   if (sent['saring'] === 'tanya' || isOnSheet(sent) || !(grants || verdict)) return reading
   const unasked = reading
-    .listUnasked()
+    .listUnasked('tanya')
     .flatMap(({ parameter }) => (isDeclared(parameter, sent) ? [] : parameter))
   const assumed = sent[ASSUMED] || joinAssumed(unasked)
   return assumed ? { ...reading, answers: { ...reading.answers, [ASSUMED]: assumed } } : reading
@@ -88,6 +92,19 @@ function withinScope<C extends string>(layout: NamedLayout, kind: TableKind<C>):
   return columns.every(({ as }) => known.includes(as)) ? [{ ...layout, columns }] : []
 }
 
+/** A program's input with the answers by which its page would read the table. Problem masukan.tidak_sah while a check fails. */
+export async function withSheet<I extends object>(
+  act: Act,
+  table: ActTable<I>,
+  input: I & Answered,
+): Promise<I> {
+  const open = table.openFile ?? table.open
+  const bacaan = await answerAsSheet(table.field, input.bacaan ?? {}, (own) =>
+    open(act, { ...input, bacaan: own }),
+  )
+  return bacaan ? { ...input, bacaan } : input
+}
+
 /** What the first of two officers sent, with every choice spelled out: the second sees and stores exactly this reading. */
 export async function pinReading<I extends object>(act: Act, table: ActTable<I>, input: I): Promise<I> {
   const reading = await table.open(act, input)
@@ -97,20 +114,20 @@ export async function pinReading<I extends object>(act: Act, table: ActTable<I>,
 /** A call without its answers, if all are among those that were pinned: it is the first officer's, sent again. */
 export function withoutPinned(sent: object & Answered, pinned: object & Answered): object {
   const { bacaan, ...others } = sent
-  const said = Object.entries(withPlaces(bacaan ?? {}))
+  const said = Object.entries(withPlaces(withButtons(bacaan ?? {})))
   const isPinned = said.every(
     ([name, value]) => name === 'saring' || pinned.bacaan?.[name] === (value || UNREAD),
   )
   return isPinned ? others : sent
 }
 
-/** Keeps what the officer mapped by hand as a layout of the office. */
+/** Keeps what the officer mapped by hand on a page as a layout of the office. */
 export async function keepReading<I extends object>(
   act: Act,
   table: ActTable<I>,
   input: I & Answered,
 ): Promise<void> {
-  const reading = input.bacaan && (await table.open(act, input))
+  const reading = input.bacaan && !isByProgram(input.bacaan) ? await table.open(act, input) : null
   if (!reading?.wanted.door) return
   const { wanted, survey, columns, isOwnLayout } = reading
   if (listSplitPairs(sampleColumns(survey, listNames(reading))).length > 0) return

@@ -85,8 +85,8 @@ export interface Reading<C extends string = string> extends Chosen<C>, Omit<Tabl
   said: TableAnswers
   /** What the office has answered about earlier files with this head. */
   recalled: Recalled
-  /** What `saring=tanya` would ask, and the sender has not answered. Without it a program is not stopped by these. */
-  listUnasked(): TableQuestion[]
+  /** The open questions of a reading without a sheet's guesses. `tanya`: also those that hold no program's file by default. */
+  listUnasked(saring: 'tanya' | ''): TableQuestion[]
 }
 
 export interface ReadColumn<C extends string = string> extends ChosenColumn<C> {
@@ -159,8 +159,8 @@ export function chooseReading<C extends string>(
     pinned.answers = { ...withoutShapeHolds(pinned.answers), ...holds }
   }
   const choices = listColumns(wanted).map((nilai) => ({ nilai, label: sayColumn(wanted, nilai) }))
-  const listUnasked = (): TableQuestion[] =>
-    chooseReading(survey, wanted, { ...sent, saring: 'tanya' }, kept).questions.filter(isOpenQuestion)
+  const listUnasked = (saring: string): TableQuestion[] =>
+    chooseReading(survey, wanted, { ...sent, saring }, kept).questions.filter(isOpenQuestion)
   return { ...pinned, said, recalled, choices, questions, listUnasked }
 }
 
@@ -246,11 +246,7 @@ function askParts({ wanted, columns, answers }: Chosen): Question[] {
     .flatMap((column) => askRival(column, columns, isAboutAid(wanted)) ?? [])
   if (isOnSheet(answers)) return [...rivals, ...askOwners(columns, answers)]
   const rest = open.filter(({ place }) => !rivals.some(({ parameter }) => parameter === `saring.${place}`))
-  const splits = askSplits(
-    rest,
-    { grants, isPage, isExplained, isDoubted, mustAnswer: () => isPage && grants },
-    answers,
-  )
+  const splits = askSplits(rest, { grants, isPage, isExplained, isDoubted }, answers)
   return [...rivals, ...askOwners(columns, answers), ...splits]
 }
 

@@ -15,7 +15,7 @@ import { VISIT_RESULTS, type VisitResult } from './results.ts'
 import type { Identity } from './survei-store.ts'
 import type { Reading } from '../../core/table/table-reading.ts'
 import type { RowPlace } from '../../core/table/table-gather.ts'
-import { isOnSheet } from '../../core/table/sheet-answers.ts'
+import { isSeenOnSheet } from '../../core/table/sheet-answers.ts'
 
 export const FILE = 'berkas_wawancara'
 const OF_FAMILY = ['hasil', 'miskin', 'setuju', 'no_kk'] as const
@@ -107,7 +107,7 @@ export async function readWawancara(
       ({ found, judged, isWhole }) =>
         (isWhole && found.length === 0) || judged[0]?.[1] === 'galat.tidak_terundi',
     )
-  if (isStray || kept.length === 0 || !isOnSheet(reading.answers)) {
+  if (isStray || kept.length === 0 || !isSeenOnSheet(reading.answers)) {
     refuseRows(reading, { field: FILE }, { sound: 0, wrong })
     for (const step of ['faults', 'judged'] as const)
       requireSound(

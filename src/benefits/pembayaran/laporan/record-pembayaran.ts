@@ -78,7 +78,7 @@ export const recordPembayaran = defineOfficeAct('pembayaran', 'recordPembayaran'
     ...MENUNGGU,
     ...FILE_RESULT,
   }),
-  table: { field: FILE_FIELD, open: openAsking },
+  table: { field: FILE_FIELD, open: openAsking, openFile: (act, input) => openFile(act, fileOf(input)) },
   async preview(act, input, sheet) {
     const tried = await tryFile(act, input)
     // only a page asks: a program that does not answer has sent an addition

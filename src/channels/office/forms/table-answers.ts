@@ -19,7 +19,7 @@ import {
 import { DISMISSED } from '../../../core/table/checks/row-checks.ts'
 import { AGREEING, SKIP } from '../../../core/table/table-sheets.ts'
 import { SHAPE_CHECKS } from '../../../core/table/checks/shape-holds.ts'
-import { HOLDING } from '../../../core/table/checks/act-checks.ts'
+import { HOLDING } from '../../../core/table/checks/ask-checks.ts'
 
 /** A form with a table, as its sheet sent it. */
 export interface TableForm {

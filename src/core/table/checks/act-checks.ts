@@ -3,12 +3,10 @@ import { hasFinalStatus, isAboutAid, listsPeople, UNREAD } from '../table-column
 import type { ReadColumn, Reading } from '../table-reading.ts'
 import { hasNik } from '../table-tally.ts'
 import { wordReader } from '../table-words.ts'
+import { isHolding } from './ask-checks.ts'
 import { RowChecks } from './row-checks.ts'
 import { listUnknownStatuses } from './status-words.ts'
 import { listLongNumbers } from '../../../platform/lib/formats/table/cell-values.ts'
-
-/** With this answer a failed check holds its rows. A page always sends it; a program that does not is read as it always was. */
-export const HOLDING = { 'periksa.baris': 'tahan' } as const
 
 /** The checks for one pass over an act's table; null where none are asked for. */
 export function createRowChecks(reading: Reading): RowChecks | null {
@@ -29,7 +27,7 @@ export function createRowChecks(reading: Reading): RowChecks | null {
 }
 
 export function isChecked({ wanted, answers }: Pick<Reading, 'wanted' | 'answers'>): boolean {
-  return answers['periksa.baris'] === HOLDING['periksa.baris'] && listsPeople(wanted)
+  return isHolding(answers) && listsPeople(wanted)
 }
 
 /** The check of numbers asks about this unread column and holds its rows, so no question need hold the file. It sees no masked number. */

@@ -4,7 +4,7 @@ import type { TableAnswers } from '../../../../platform/lib/formats/table/table-
 import { isMasked } from '../../../../platform/lib/fields/nik.ts'
 import { type Fault, SKIP_WRONG, type TableRow } from '../../../../core/table/read-table.ts'
 import type { FoundRow, RowPlace } from '../../../../core/table/table-gather.ts'
-import { isOnSheet } from '../../../../core/table/sheet-answers.ts'
+import { isSeenOnSheet } from '../../../../core/table/sheet-answers.ts'
 import { chooseProgram, namesRound, type Programs, readRound } from '../programs.ts'
 import { isFillerDay } from '../filler-days.ts'
 import { readAccount } from '../transfer/account-number.ts'
@@ -107,7 +107,7 @@ export function checkPaymentRow(row: TableRow<Column>, fault: Fault<Column>, kno
   // who has not been paid has no day of payment
   const isUnpaid = kode !== 'dibayar' && (jumlah === '0' || !isPaidWord(row, known))
   // a program that has wrong rows skipped is told of this one among them, and sends it again
-  const keepsFiller = known.answers['keliru'] !== SKIP_WRONG || isOnSheet(known.answers)
+  const keepsFiller = known.answers['keliru'] !== SKIP_WRONG || isSeenOnSheet(known.answers)
   if (lacksDay(tanggal)) {
     if (!isUnpaid && !(keepsFiller && isFillerDay(tanggal))) fault('tanggal', 'galat.hari')
   } else if (!isDate(tanggal)) fault('tanggal', 'galat.hari')
