@@ -64,9 +64,9 @@ async function openVillage(t: TestContext, families: number) {
     const { statusCode, body } = await ask(nama, 'POST', `/api/v1/${path}`, sent)
     assert.equal(statusCode, 200, body)
   }
-  async function sendFile(rows: readonly object[], isi = '') {
+  async function sendFile(rows: readonly object[], isi = '', jawaban = {}) {
     const bytes = [Object.keys(rows[0] ?? {}), ...rows.map((row) => Object.values(row))].join('\n')
-    const sending = { wilayah: DESA, tanggal: today, asal: `OpenSID ${month}`, isi }
+    const sending = { wilayah: DESA, tanggal: today, asal: `OpenSID ${month}`, isi, jawaban }
     const sent = await desk.sendPage('register', { name: 'penduduk.csv', bytes }, sending)
     assert.equal(sent.tahap, 'selesai', sent.text)
     return sent
@@ -344,6 +344,8 @@ test('whom the next export lacks is one task with recipients first, and a mark t
   await village.send(people.filter(({ rt }) => rt === '002'))
   await village.send(people.slice(0, 9))
   await village.sendFile(people.slice(3).map(({ nik, nama, no_kk }) => ({ nik, nama, no_kk })))
+  // rows that she leaves out are in the file all the same
+  await village.sendFile(people, '', { 'rentang.0.2.3.ikut': 'tidak' })
   assert.deepEqual(await kindsOf(village), [])
 
   await decreeFor(village.regency, 'budi', [{ individu_id: await village.idOf(at(8)) }], {
@@ -474,7 +476,7 @@ test('a street does not hide its hamlet, and the next export gives it to those s
     'Jl. Dusun Krajan 4',
     'JL. KAMPUNG BARU 3',
     'Dsn. Krajan',
-    'Krajan Gg. 2',
+    'JL. RAYA',
   ]
   const rows = village.people.map((row, n) => ({ ...row, alamat: streets[n], dusun: 'KRAJAN' }))
   await village.send(rows.map((row) => ({ ...row, dusun: '' })))

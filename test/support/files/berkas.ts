@@ -16,7 +16,11 @@ import { createImporFiles } from '../../../src/intake/impor/store/impor-files.ts
 import { type ActDeps, runAct } from '../../../src/platform/audit/act.ts'
 import type { Actor } from '../../../src/platform/db/transaction.ts'
 import { openFileStore } from '../../../src/platform/keys/file-store.ts'
-import type { TableAnswers } from '../../../src/platform/lib/formats/table/table-question.ts'
+import {
+  isOpenQuestion,
+  type TableAnswers,
+  type TableQuestion,
+} from '../../../src/platform/lib/formats/table/table-question.ts'
 import { openDoors, type Upload } from './berkas-doors.ts'
 import { createTestDatabase, type TestDatabase } from '../database.ts'
 import { createKeystoreForTest } from '../keystore.ts'
@@ -40,6 +44,16 @@ interface Sending {
   jawaban?: TableAnswers
   /** For the API. */
   headers?: Record<string, string>
+}
+
+/** The answer with which a program goes on as an officer does from the sheet: the rows of failed checks wait. */
+export const GO_ON = { 'periksa.baris': 'tahan' }
+
+/** The parameters of the questions that hold a program's file. A failed check is named by its first answer. */
+export function listOpen({ pertanyaan = [] }: { pertanyaan?: TableQuestion[] }): string[] {
+  return pertanyaan
+    .filter(isOpenQuestion)
+    .map(({ parameter, pilihan }) => (parameter.startsWith('jawab.') ? (pilihan[0]?.nilai ?? '') : parameter))
 }
 
 /** The path of a file in data/berkas. */
