@@ -12,6 +12,11 @@ const NO_KK = 1
 const NAMA = 2
 const KODE_DESA = 14
 
+/** A generated file has the faults of its sample and all villages of a regency, so its sender is asked. */
+export const AS_GENERATED = {
+  said: { jawaban: { 'periksa.desa': 'lewati', 'periksa.nik': 'lewati', 'periksa.baris': 'tahan' } },
+}
+
 /**
  * Writes a file of `jumlah` proposals of one regency: the rows of the sample, with their faults, are repeated with
  * other numbers and last names, so that each copy means other people. `from`: how many rows are already in other files.

@@ -7,6 +7,7 @@ import { openKeystore } from '../src/platform/keys/keys.ts'
 import { readChunks } from '../src/platform/lib/formats/csv/csv-file.ts'
 import { findActor } from '../src/core/petugas/petugas-store.ts'
 import { loadWilayah } from '../src/core/wilayah/wilayah.ts'
+import { AS_GENERATED } from './berkas-massal.ts'
 
 /** One import process of `bench impor`: reports when it is ready, and starts when its input ends. */
 const [dir = '', path = '', petugas_id = '', urls = ''] = process.argv.slice(2)
@@ -16,5 +17,7 @@ const deps = { db, keystore, wilayah: loadWilayah(), files: createImporFiles(db)
 const actor = await findActor(db, petugas_id)
 console.log('siap')
 await once(process.stdin.resume(), 'end')
-await runImpor(deps, actor, { chunks: readChunks(path), nama_berkas: 'bench.csv', tanggal: '2026-11-21' })
+const file = { chunks: readChunks(path), nama_berkas: 'bench.csv', tanggal: '2026-11-21' }
+const { tahap } = await runImpor(deps, actor, { ...file, ...AS_GENERATED })
+if (tahap !== 'selesai') throw new Error(`the import has stopped at ${tahap}`)
 await db.close()

@@ -10,7 +10,7 @@ import { createImporDeps } from '../src/main/assembly/impor-deps.ts'
 import { openSetara, type Setara } from '../src/main/assembly/setara.ts'
 import { addPetugas } from '../src/core/petugas/petugas-command.ts'
 import { findActor } from '../src/core/petugas/petugas-store.ts'
-import { writeUsulanFile } from './berkas-massal.ts'
+import { AS_GENERATED, writeUsulanFile } from './berkas-massal.ts'
 import type { Warga } from './warga.ts'
 
 /** Puts the import of a large file into the queue, as its upload does. */
@@ -20,7 +20,7 @@ export async function startLargeImport(setara: Setara, jumlah: number): Promise<
   await writeUsulanFile(path, jumlah, deps.wilayah)
   const tugas = { peran: 'operator_desa', wilayah: '3204', dasar: 'SK 1', mulai: '2020-01-01' }
   const actor = await findActor(setara.db, await addPetugas(setara, { nama: 'Asep', ...tugas }))
-  const input = { chunks: createReadStream(path), nama_berkas: 'usulan.csv' }
+  const input = { chunks: createReadStream(path), nama_berkas: 'usulan.csv', ...AS_GENERATED }
   const impor = await startImpor(deps, actor, input)
   await runAct(setara, actor, (act) => enqueueImpor(act, impor))
 }

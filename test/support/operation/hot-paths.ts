@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { writeUsulanFile } from '../../../bench/berkas-massal.ts'
+import { AS_GENERATED, writeUsulanFile } from '../../../bench/berkas-massal.ts'
 import { writeForms } from '../../../bench/isian.ts'
 import { recordVerifikasiLapangan } from '../../../src/benefits/verifikasi/record-verifikasi-lapangan.ts'
 import { createIndividuBulk } from '../../../src/core/penduduk/individu-store.ts'
@@ -92,7 +92,11 @@ async function createImporter({ setara }: Regency, path: string): Promise<HotPat
   return async (jumlah) => {
     await writeUsulanFile(path, jumlah, deps.wilayah, written)
     written += jumlah
-    const done = await runImpor(deps, actor, { chunks: readChunks(path), nama_berkas: 'usulan.csv' })
+    const done = await runImpor(deps, actor, {
+      chunks: readChunks(path),
+      nama_berkas: 'usulan.csv',
+      ...AS_GENERATED,
+    })
     assert.ok(done.jumlah_tersimpan > jumlah / 2, `${done.jumlah_tersimpan} of ${jumlah} rows were stored`)
   }
 }
