@@ -4,7 +4,10 @@ import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
 import { sourceOf } from '../../../platform/lib/formats/table/table-file.ts'
 import { layOut } from '../read/layout/lay-out.ts'
 import { proposeSusunan } from './propose-susunan.ts'
-import { askUnread } from './ask-unread.ts'
+import { isOpenQuestion } from '../../../platform/lib/formats/table/table-question.ts'
+import { readUnregistered } from '../sheet/read-sheet.ts'
+import { askSheet } from './answer-program.ts'
+import { askAlike } from './ask-unread.ts'
 
 const wilayah = loadWilayah()
 const BOGOR = { kode_wilayah: '3201', tanggal: '2026-11-21', tujuan: 'usulan' } as const
@@ -15,7 +18,16 @@ async function see(text: string, tujuan: 'usulan' | 'register' = 'usulan') {
   const people = plan.families.flatMap((family) => family.people).slice(0, 2)
   const fact = (name: string) =>
     people.map(({ facts }) => facts.find(([one]) => one === name)?.[1] || undefined)
-  return { ...plan, clues: plan.guess.clues, fact, names: people.map(({ nama }) => nama) }
+  return {
+    ...plan,
+    ...BOGOR,
+    tujuan,
+    wilayah,
+    isUnsure: plan.susunan.ragu,
+    clues: plan.guess.clues,
+    fact,
+    names: people.map(({ nama }) => nama),
+  }
 }
 
 const DTKS = `no|kabupaten_kota|kecamatan|desa_kelurahan|kode_kelurahan|nomor_kk|nomor_nik|nama|tanggal_lahir|jenis_kelamin|hubungan_keluarga
@@ -149,7 +161,7 @@ test('an aid that another column calls ended is asked, and gives nothing meanwhi
 async function readBehind(headings: string, first: string, second: string): Promise<string> {
   const file = `NIK;Nama;${headings}\n${SITI};Siti;${first}\n${BUDI};Budi;${second}\n;Rini;${second}\n`
   const plan = await see(file, 'register')
-  const questions = askUnread({ ...plan, tujuan: 'register', isProgram: false })
+  const questions = askAlike(plan)
   const offered = (n: number) =>
     questions.find(({ parameter }) => parameter === `kolom.${n}`)?.pilihan[0]?.nilai
   return plan.susunan.kolom
@@ -257,30 +269,34 @@ test('a column of other names makes the job behind it doubtful, under any headin
     (row, n) => `${row},320101410780000${n + 1}`,
   )
   const plan = await see(['Penjamin,Pekerjaan,Nama,NIK', ...rows].join('\n'))
-  const asked = askUnread({ ...plan, tujuan: 'usulan', isProgram: false })
+  const asked = askAlike(plan)
   assert.equal(asked.find(({ parameter }) => parameter === 'kolom.1')?.bawaan, null)
 })
 
-/** The questions that a page would leave open about this list of proposals. */
-async function listOpen(...lines: string[]): Promise<string[]> {
+/** The sheet of this list of proposals. */
+async function readProposals(...lines: string[]) {
   const plan = await see(lines.join('\n'))
-  const asked = askUnread({ ...plan, tujuan: 'usulan', isProgram: false })
-  return asked.flatMap(({ parameter, bawaan }) => (bawaan === null ? parameter : []))
+  return askSheet(await readUnregistered(plan, plan))
 }
 
 test('a second name in only some rows is asked about, also without a NIK', async () => {
   const names = ['Tohir', 'Karta', 'Udin', 'Asep', 'Darsa', 'Emon', '', '']
-  const rows = names.map((nama, n) => `320101410780000${n + 1},Siti ${'ABCDEFGH'[n]}ani,${nama}`)
-  for (const judul of ['Nama Pengganti', 'Nama Ahli Waris'])
-    assert.deepEqual(await listOpen(`NIK,Nama,${judul}`, ...rows), ['saring.2'], judul)
-  assert.deepEqual(await listOpen('NIK,Nama,Nama Suami', ...rows), [])
+  const rows = names.map((nama, n) => `320101410780000${n + 1},Siti ${'ABCDEFGH'[n]}ani,3201011001,${nama}`)
+  for (const judul of ['Nama Pengganti', 'Nama Ahli Waris']) {
+    const { questions } = await readProposals(`NIK,Nama Lengkap,Kode Desa,${judul}`, ...rows)
+    assert.match(questions.find(isOpenQuestion)?.teks ?? '', new RegExp(`${judul}|^6 baris ditahan`))
+  }
 })
 
-test('the village behind a guarantor’s address is asked about with it', async () => {
+test('the village behind a guarantor’s address is doubted with it', async () => {
   const rows = ['Siti,Tohir', 'Euis,Karta', 'Imas,Udin'].map(
     (names, n) => `320101410780000${n + 1},${names},Jl. Melati ${n + 1},3201011001`,
   )
-  assert.deepEqual(await listOpen('NIK,Nama,Nama Penjamin,Alamat,Kode Desa', ...rows), ['kolom.3', 'kolom.4'])
+  const plan = await see(['NIK,Nama,Nama Penjamin,Alamat,Kode Desa', ...rows].join('\n'))
+  assert.deepEqual(
+    askAlike(plan).map(({ parameter }) => parameter),
+    ['kolom.3', 'kolom.4'],
+  )
 })
 
 test('a mark gets its footnote from below the first thousand rows', async () => {

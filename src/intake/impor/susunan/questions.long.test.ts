@@ -136,13 +136,13 @@ test('a program’s plain file needs no answer, and its default is not kept as a
   assert.match((await desk.sendPage('register', next.file)).preview, /ditebak sebagai Disabilitas/)
 })
 
-test('what an officer confirmed in an earlier version holds for programs, and a sheet doubts it', async () => {
+test('what an officer confirmed before there were questions is doubted at every door', async () => {
   const send = () => familyWith('Riwayat', ['hidup', 'pindah', 'hidup']).file
   await desk.sendPage('register', send(), { jawaban: { 'kolom.13': 'status_dasar' } })
   await desk.testDb.owner.query(
     `update susunan set isi = isi - 'dipastikan', layout = null, pintu = null where layout::text like '%Riwayat%'`,
   )
-  assert.equal((await desk.sendApi('register', send())).tahap, 'selesai')
+  assert.deepEqual(openOf((await desk.sendApi('register', send())).answer), ['kolom.13'])
   assert.match((await desk.sendPage('register', send())).preview, /Kolom "Riwayat"/)
 })
 
@@ -154,7 +154,7 @@ test('the API names the parameter, takes the answer for the same import, and ano
   assert.deepEqual(kolom_berkas[13], {
     parameter: 'kolom.13',
     judul: 'Status Biyung',
-    sebagai: 'status_dasar',
+    sebagai: '',
   })
   assert.deepEqual(
     pertanyaan[0].pilihan.map(({ nilai }: { nilai: string }) => nilai),

@@ -240,7 +240,7 @@ const namesOf = (people: readonly Member[], judul = 'Nama'): string[][] => [
 ]
 const villagesOf = async (people: readonly Member[]) => (await storedOf(people)).map((one) => one?.kode_desa)
 
-test('proposals are for the one programme that their title names, on a page only', async () => {
+test('proposals are for the one programme that their title names, also a program’s', async () => {
   for (const [title, program, told] of [
     [
       'Pengajuan Penerima BLT DD',
@@ -250,7 +250,7 @@ test('proposals are for the one programme that their title names, on a page only
     ['Usulan Bantuan Pangan Non Tunai', 'BPNT', /Diusulkan untuk BPNT \(Sembako\)/],
     ['Usulan warga yang belum menerima PKH', null, /Diusulkan masuk DTSEN saja/],
     ['Usulan PKH dan Sembako', null, /Judulnya menyebut PKH, BPNT/],
-    ['Usulan PKH', null, null],
+    ['Usulan PKH', 'PKH', null],
   ] as const) {
     const people = inventHeads(1)
     const file = csvOf([[title], ...namesOf(people)])

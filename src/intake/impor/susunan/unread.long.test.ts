@@ -2,7 +2,8 @@ import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { after, test } from 'node:test'
 import { textOf } from '../../../../test/support/files/berkas-doors.ts'
-import { createDesk } from '../../../../test/support/files/berkas.ts'
+import { createDesk, GO_ON, listOpen } from '../../../../test/support/files/berkas.ts'
+import { holdRows, holdWhole } from '../../../../test/support/files/earlier-import.ts'
 import { fieldsOf } from '../../../../test/support/files/impor.ts'
 import {
   csvOf,
@@ -12,6 +13,7 @@ import {
   xlsxOf,
 } from '../../../../test/support/aid/invented-lists.ts'
 import { hashWord } from '../../../core/table/table-words.ts'
+import { isOpenQuestion } from '../../../platform/lib/formats/table/table-question.ts'
 import { runAct } from '../../../platform/audit/act.ts'
 import { findAccount } from '../account/account-store.ts'
 import { continueImpor } from '../impor-jobs.ts'
@@ -119,7 +121,7 @@ test('a tick can be said to mean that somebody has moved away, which becomes wor
   assert.match(text, /Meninggal atau pergi menurut berkas 1 /)
 })
 
-test('a program’s file does not wait: plainly refused rows are left out and named, and any other division is told', async () => {
+test('a program’s plainly refused rows are left out and named, and it is asked about any other division', async () => {
   const { people, file } = familyWith('Layak?', ['Ya', 'Tidak', 'Ya'])
   const { kode_keluar, text } = await desk.send('usulan', file)
   assert.deepEqual([kode_keluar, await areStored(people)], [0, [true, false, true]])
@@ -127,11 +129,11 @@ test('a program’s file does not wait: plainly refused rows are left out and na
   await desk.send('usulan', file, { jawaban: { 'saring.13': 'semua' } })
   assert.deepEqual(await areStored(people), [true, true, true])
   const remarked = familyWith('Keterangan', ['', 'Ditolak PKH tahun lalu', 'tidak terima bantuan'])
-  await desk.send('usulan', remarked.file)
+  const asked = await desk.send('usulan', remarked.file)
+  assert.deepEqual([asked.kode_keluar, await areStored(remarked.people)], [2, [false, false, false]])
+  assert.match(asked.text, /"Keterangan": [^]*--jawab "periksa\.isi=lewati"/)
+  await desk.send('usulan', remarked.file, { jawaban: { 'periksa.isi': 'lewati' } })
   assert.deepEqual(await areStored(remarked.people), [true, true, true])
-  const houses = familyWith('Kondisi Rumah', ['Layak', 'Tidak layak', 'Layak'])
-  assert.match((await desk.send('usulan', houses.file)).text, /"Kondisi Rumah" membagi daftar ini/)
-  assert.deepEqual(await areStored(houses.people), [true, true, true])
 })
 
 test('the sender sees unread values, skipped rows and the count of NIKs, and no quote outlasts the check', async () => {
@@ -168,37 +170,57 @@ async function watchHeld(): Promise<() => Promise<number[]>> {
   return async () => (await countHeld()).map((count, n) => count - (before[n] ?? 0))
 }
 
-/** Makes a program's file as 0.11.0 stored one with an open question. */
-async function holdWhole(impor_id: string): Promise<void> {
-  await desk.testDb.owner.query(
-    `update impor set susunan = susunan - 'per_baris' - 'baris_ditahan' || '{"ditahan": "tanya"}' where impor_id = $1`,
-    [impor_id],
-  )
+/** Stores a program's file as 0.11.0 did, with all its aid held. Returns its id. */
+async function sendHeld(
+  door: 'usulan' | 'register' | 'desil',
+  { bytes }: { bytes: string | Buffer },
+  jawaban = {},
+  by?: Actor,
+): Promise<string> {
+  const sender = by ?? (await desk.officer(door === 'usulan' ? 'operator_desa' : 'admin_kabkota'))
+  const purpose = door === 'usulan' ? {} : { tujuan: door, asal: 'SIKS-NG', tanggal: '2026-11-10' }
+  const url = `/impor/usulan?${new URLSearchParams({ ...purpose, ...jawaban })}`
+  const { impor_id } = (await desk.doors.request(sender, url, { type: 'text/csv', payload: bytes })).json()
+  await holdWhole(desk.testDb.owner, impor_id, jawaban)
+  await desk.doors.finish(sender, impor_id)
+  return impor_id
 }
 
-test('only a row whose own words are against it holds a program’s proposal, until the program answers', async () => {
+/** The same as 0.13.0 did, which held only the proposal of the last of three rows. */
+async function sendHeldRow(file: { bytes: string | Buffer }, by?: Actor): Promise<string> {
+  const impor_id = await sendHeld('usulan', file, {}, by)
+  await holdRows(desk.testDb.owner, impor_id, [4])
+  return impor_id
+}
+
+test('a proposal that an earlier version held goes on once its program answers', async () => {
   for (const [judul, cell, answer] of [
-    ['NIK Pengganti', '3204050610267455', 'semua'],
     ['Uraian Kader', 'sudah mampu', 'semua'],
     ['keterangan', 'menolak bantuan', `tanpa.${hashWord('menolak bantuan')}`],
   ] as const) {
     const held = await watchHeld()
-    const { file } = familyWith(
-      judul,
-      judul.startsWith('NIK') ? ['', '', cell] : ['janda', 'rumah bilik', cell],
-    )
-    const sent = await desk.sendApi('usulan', file, { jawaban: { kolom_benar: 'ya' } })
-    const { jumlah_tersimpan, belum_dipastikan, rincian } = await sent.progress()
+    const { file } = familyWith(judul, ['janda', 'rumah bilik', cell])
+    await sendHeldRow(file)
+    const { bantuan_ditahan, belum_dipastikan } = (await desk.sendApi('usulan', file)).answer
     assert.deepEqual(
-      [jumlah_tersimpan, sent.answer.bantuan_ditahan, belum_dipastikan[0].parameter],
-      [3, true, 'saring.13'],
+      [bantuan_ditahan, listOpen({ pertanyaan: belum_dipastikan }), await held()],
+      [true, [`periksa.isi=lewati&saring.13.${hashWord(cell)}=tidak`], [1, 0, 1]],
     )
-    assert.match(rincian.join(), /1 baris ditahan[^:]*: baris 4\. .*jawaban saring\.13=semua/)
-    assert.deepEqual(await held(), [1, 0, 1], judul)
-    assert.match((await desk.send('usulan', file)).text, /belum bisa disahkan[^]*--jawab "saring.13=semua"/)
     await desk.send('usulan', file, { jawaban: { 'saring.13': answer } })
     assert.deepEqual(await held(), answer === 'semua' ? [0, 0, 0] : [1, 0, 1], judul)
   }
+})
+
+test('a file that 0.13.0 took for a program, and had not checked, gets the checks of a sheet', async () => {
+  const { people, file } = familyWith('Uraian RW', ['', '', 'mundur'])
+  const sender = await desk.officer('operator_desa')
+  const sent = await desk.doors.request(sender, '/impor/usulan', { type: 'text/csv', payload: file.bytes })
+  const { impor_id } = sent.json()
+  await holdWhole(desk.testDb.owner, impor_id)
+  await holdRows(desk.testDb.owner, impor_id, [4])
+  assert.equal(await desk.doors.finish(sender, impor_id), 'disusun')
+  assert.equal(listOpen((await desk.doors.request(sender, `/impor/${impor_id}`)).json()).length, 1)
+  assert.deepEqual(await areStored(people), [false, false, false])
 })
 
 test('the answer that is offered for leaving rows out names exactly the held ones', async () => {
@@ -212,14 +234,12 @@ test('the answer that is offered for leaving rows out names exactly the held one
   ]
   const people = inventFamilies(2).flat()
   const file = csvOf(tableOf(people.map((one, n) => ({ ...one, keterangan: remarks[n] }))))
-  const sent = await desk.sendApi('usulan', file, { jawaban: { kolom_benar: 'ya' } })
-  const { belum_dipastikan, rincian } = await sent.progress()
-  assert.match(rincian.join(), /3 baris ditahan[^:]*: baris 3, 4, 6\./)
-  const offered = belum_dipastikan[0].pilihan.map(({ nilai }: { nilai: string }) => nilai)
-  const held = [1, 2, 4].map((n) => hashWord(remarks[n] ?? ''))
-  assert.deepEqual(offered.slice(0, 2), ['semua', ['tanpa', ...held].join('.')])
-  const { text } = await desk.send('usulan', file, { jawaban: { 'saring.13': offered[1] } })
-  assert.doesNotMatch(text, /baris ditahan/)
+  const [question] = (await desk.sendApi('usulan', file)).answer.pertanyaan.filter(isOpenQuestion)
+  const held = [1, 2, 4].map((n) => `saring.13.${hashWord(remarks[n] ?? '')}=tidak`)
+  const chosen = ['periksa.isi=lewati', ...held].join('&')
+  assert.ok(question.pilihan.some(({ nilai }: { nilai: string }) => nilai === chosen))
+  await desk.sendApi('usulan', file, { jawaban: { [question.parameter]: chosen } })
+  assert.deepEqual(await areStored(people), [true, false, false, true, false, true])
 })
 
 test('remarks, marks, notes and titles hold a program’s proposal only where they are against its person', async () => {
@@ -235,16 +255,15 @@ test('remarks, marks, notes and titles hold a program’s proposal only where th
     'NIK Wali': '3204050101600001',
   }))
   const notes = [['*) lansia'], ['**) diganti anaknya'], ['Catatan: no. 7 meninggal dunia'], ['no. 8 sakit']]
-  const held = await watchHeld()
-  const { text } = await desk.send('usulan', csvOf([...tableOf(rows), [], ...notes]))
-  assert.match(text, /9 usulan disimpan[^]*3 baris ditahan[^:]*: baris 6, 7, 8\./)
-  assert.deepEqual(await held(), [3, 0, 1])
-  for (const [title, count] of [
-    ['DAFTAR PENERIMA PKH', 3],
-    ['DAFTAR USULAN DITOLAK', 6],
-  ] as const) {
-    await desk.send('usulan', csvOf([[title], ...tableOf(inventFamilies(1).flat())]))
-    assert.equal((await held())[0], count, title)
+  const file = csvOf([...tableOf(rows), [], ...notes])
+  const confirmed = { 'periksa.isi': 'lewati', 'kolom.16': '-' }
+  const { answer } = await desk.sendApi('usulan', file, { jawaban: { kolom_benar: 'ya', ...confirmed } })
+  assert.match(listOpen(answer).join(' '), /^(saring\.kaki\.\w+=ya&?){3}$/)
+  const { text } = await desk.send('usulan', file, { jawaban: { ...confirmed, ...GO_ON } })
+  assert.match(text, /6 usulan disimpan[^]*3 baris ditahan[^:]*: baris 6, 7, 8\./)
+  for (const title of ['DAFTAR PENERIMA PKH', 'DAFTAR USULAN DITOLAK']) {
+    const sent = await desk.sendApi('usulan', csvOf([[title], ...tableOf(inventFamilies(1).flat())]))
+    assert.deepEqual(listOpen(sent.answer), ['daftar'], title)
   }
 })
 
@@ -258,7 +277,11 @@ test('in a program’s register and deciles only the row against its own aid is 
     ['Ya', 'pensiunan'],
   ]
   const file = csvOf(tableOf(heads.map((one, n) => ({ ...one, PKH: cells[n]?.[0], Ket: cells[n]?.[1] }))))
-  assert.match((await desk.send('register', file)).text, /1 baris ditahan[^:]*: baris 3\./)
+  const confirmed = { 'periksa.isi': 'lewati' }
+  assert.match(
+    (await desk.send('register', file, { jawaban: confirmed })).text,
+    /1 baris ditahan[^:]*: baris 3\./,
+  )
   assert.deepEqual(
     [await areStored(heads), await held()],
     [
@@ -269,7 +292,9 @@ test('in a program’s register and deciles only the row against its own aid is 
   await desk.send('register', file, { jawaban: { 'saring.14': 'semua' } })
   assert.deepEqual(await areStored(heads), [true, true, true, true])
   const ranks = heads.map(({ nik }, n) => [nik, '7', ['sesuai', 'dibatalkan', 'sudah mampu', ''][n] ?? ''])
-  const sent = await desk.sendApi('desil', csvOf([['nik', 'desil', 'Hasil'], ...ranks]))
+  const sent = await desk.sendApi('desil', csvOf([['nik', 'desil', 'Hasil'], ...ranks]), {
+    jawaban: confirmed,
+  })
   const { rowCount } = await desk.testDb.owner.query('select from desil where impor_id = $1', [
     sent.answer.impor_id,
   ])
@@ -279,21 +304,19 @@ test('in a program’s register and deciles only the row against its own aid is 
 
 test('of a file that 0.11.0 held whole, the rows without words against them go on by themselves', async () => {
   const held = await watchHeld()
-  const ids = []
+  const ids: string[] = []
   for (const [door, cell] of [
     ['usulan', 'janda'],
     ['usulan', 'mundur'],
     ['register', 'janda'],
   ] as const) {
-    const jawaban = { kolom_benar: 'ya', ...(door === 'register' && { daftar: 'pkh' }) }
-    const { answer } = await desk.sendApi(door, familyWith('Info Lama', ['', '', cell]).file, { jawaban })
-    await holdWhole(answer.impor_id)
-    ids.push(answer.impor_id)
+    const jawaban = door === 'register' ? { daftar: 'pkh' } : {}
+    ids.push(await sendHeld(door, familyWith('Info Lama', ['', '', cell]).file, jawaban))
   }
   assert.deepEqual(await held(), [6, 0, 3])
   await continueImpor(desk.deps, actor('sistem'), {})
   assert.deepEqual(await held(), [1, 1, 1])
-  await reread(ids[1], { 'saring.13': 'semua' }, 'operator_desa')
+  await reread(ids[1] ?? '', { 'saring.13': 'semua' }, 'operator_desa')
   assert.deepEqual(await held(), [0, 1, 0])
 })
 
@@ -301,12 +324,11 @@ test('a program’s recipients reach the head once the page confirms them, or on
   for (const isRight of [true, false]) {
     const held = await watchHeld()
     const { file } = familyWith('Info Kader', ['', '', 'jadi TKI'])
-    const { answer } = await desk.sendApi('register', file, { jawaban: { kolom_benar: 'ya', daftar: 'pbi' } })
-    await holdWhole(answer.impor_id)
+    const impor_id = await sendHeld('register', file, { daftar: 'pbi' })
     assert.deepEqual(await held(), [0, 0, 1])
-    const next = await reread(answer.impor_id, byValue({ '': 'ya', 'jadi TKI': isRight ? 'ya' : 'tidak' }))
+    const next = await reread(impor_id, byValue({ '': 'ya', 'jadi TKI': isRight ? 'ya' : 'tidak' }))
     await desk.doors.finish(await desk.officer('admin_kabkota'), next)
-    assert.deepEqual([next === answer.impor_id, await held()], [isRight, [0, 1, isRight ? 0 : 1]])
+    assert.deepEqual([next === impor_id, await held()], [isRight, [0, 1, isRight ? 0 : 1]])
     const facts =
       'select from kepesertaan join catatan_bantuan using (catatan_id, kode_kabkota) where bundel_id = $1'
     assert.equal((await desk.testDb.owner.query(facts, [next])).rowCount, isRight ? 3 : 2)
@@ -317,9 +339,7 @@ test('a held file’s aid follows its person into a family, and still waits for 
   const held = await watchHeld()
   const people = inventFamilies(1).flat()
   const alone = people.map((one, n) => ({ ...one, no_kk: '', 'Info RW': n === 2 ? 'jadi TKI' : '' }))
-  const jawaban = { kolom_benar: 'ya', daftar: 'pkh' }
-  const { impor_id } = (await desk.sendApi('register', csvOf(tableOf(alone)), { jawaban })).answer
-  await holdWhole(impor_id)
+  const impor_id = await sendHeld('register', csvOf(tableOf(alone)), { daftar: 'pkh' })
   await desk.send('register', csvOf(tableOf(people)))
   const { rows } = await desk.testDb.owner.query(
     `select distinct bundel_id from kepesertaan join catatan_bantuan using (catatan_id, kode_kabkota) where sumber = 'ralat'`,
@@ -330,7 +350,7 @@ test('a held file’s aid follows its person into a family, and still waits for 
 test('a colleague to whom a held file is given reads it anew, and only the row left out stays held', async () => {
   const held = await watchHeld()
   const { file } = familyWith('Info RT', ['', '', 'mundur'])
-  const { impor_id } = (await desk.sendApi('usulan', file, { wilayah: '3204052002' })).answer
+  const impor_id = await sendHeldRow(file, await desk.officer('operator_desa', '3204052002'))
   const colleague = await desk.officer('operator_desa')
   const input = { peristiwa_id: impor_id, impor_id, penerus_id: colleague.petugas_id ?? '' }
   await runAct(desk.deps, await desk.officer('admin_kabkota'), (act) => handOverImpor.run(act, input, null))
@@ -339,20 +359,31 @@ test('a colleague to whom a held file is given reads it anew, and only the row l
   assert.deepEqual(await held(), [1, 0, 1])
 })
 
-test('a program’s plain list is not held, and its residents are only said to be assumed', async () => {
-  const held = await watchHeld()
-  await desk.send('usulan', familyWith('Tahun', ['2026', '2026', '2026']).file)
+test('a program is not asked about a column that decides nothing, our own result, or a column that it has declared', async () => {
   const bytes = 'nama_lengkap,nik,kode_desa\nWagimin,12,3204052002\nPonirah,,3204052002\n'
   const { answer } = await desk.sendApi('usulan', { name: 'usulan.csv', bytes })
   const result = await desk.doors.request(
     await desk.officer('operator_desa'),
     `/impor/${answer.impor_id}/hasil.csv`,
   )
-  await desk.send('usulan', { name: 'hasil.csv', bytes: result.body })
-  await desk.send('usulan', familyWith('Memo', ['sudah mampu']).file, { jawaban: { 'kolom.13': '-' } })
-  const { text } = await desk.send('register', familyWith('NIK Terbaru', ['3204050610267455']).file)
-  assert.match(text, /belum memastikan arti kolom/)
-  assert.deepEqual(await held(), [0, 0, 0])
+  const keys = inventFamilies(2).flatMap((family, n) =>
+    family.map(({ rt: _rt, rw: _rw, kode_desa, ...one }) => ({
+      ...one,
+      kunci: `uuid:7c${n}fabe1-4d2e`,
+      kode_desa,
+    })),
+  )
+  for (const [door, file, jawaban = {}] of [
+    ['usulan', familyWith('Tahun', ['2026', '2026', '2026']).file],
+    ['usulan', familyWith('Jadwal', ['Senin', 'Kamis pagi', 'Senin']).file],
+    ['register', familyWith('Pengambilan', ['Maret', 'Maret', 'April']).file, { daftar: 'pbi' }],
+    ['register', csvOf(tableOf(keys))],
+    ['usulan', { name: 'hasil.csv', bytes: result.body }],
+    ['usulan', familyWith('Memo', ['sudah mampu']).file, { 'kolom.13': '-' }],
+  ] as const) {
+    const { kode_keluar, text } = await desk.send(door, file, { jawaban })
+    assert.equal(kode_keluar, 0, text)
+  }
 })
 
 test('masked NIKs are counted too', async () => {
@@ -403,14 +434,14 @@ test('a reading that stored nobody is not remembered, and any reading can be cha
   assert.deepEqual((await desk.sendPage('register', listOf(inventFamilies(1).flat()))).asked, [])
 })
 
-test('a program is asked for the names only when nobody can be stored without them', async () => {
+test('a program is asked for the names only when no column can be taken for them', async () => {
   const people = inventFamilies(1).flat()
   const listOf = (judul: string) =>
     csvOf(tableOf(people.map(({ nama_lengkap, ...one }) => ({ [judul]: nama_lengkap, ...one }))))
-  const asked = await desk.send('register', listOf('Nama Klien'))
+  const asked = await desk.send('register', listOf('Nama Pengusul'))
   assert.equal(asked.kode_keluar, 2)
-  assert.match(asked.text, /--jawab "kolom.nama_lengkap=0": Nama Klien/)
-  await desk.send('register', listOf('Nama Klien'), { jawaban: { 'kolom.nama_lengkap': '0' } })
+  assert.match(asked.text, /--jawab "kolom.nama_lengkap=0": Nama Pengusul/)
+  await desk.send('register', listOf('Nama Pengusul'), { jawaban: { 'kolom.nama_lengkap': '0' } })
   assert.deepEqual(await areStored(people), [true, true, true])
   assert.equal((await desk.send('usulan', listOf('Nama Binaan'))).kode_keluar, 0)
 })
@@ -619,7 +650,7 @@ test('a confirmed date of death stays when another NIK is chosen, and the sender
   }
 })
 
-test('a second number holds its row on a sheet under any heading but a parent’s or an account’s, and no program’s file', async () => {
+test('a second number holds its row on a sheet under any heading but a parent’s or an account’s, and a program is asked', async () => {
   for (const [judul, isStored] of [
     ['No KK Setelah Pisah', false],
     ['Dialihkan ke', false],
@@ -631,7 +662,7 @@ test('a second number holds its row on a sheet under any heading but a parent’
     const { people, file } = listOf()
     await desk.sendPage('usulan', file)
     assert.deepEqual(await areStored(people), [isStored, true, true], judul)
-    assert.equal((await desk.send('usulan', listOf().file)).kode_keluar, 0, judul)
+    assert.equal((await desk.send('usulan', listOf().file)).kode_keluar, isStored ? 0 : 2, judul)
   }
 })
 
@@ -762,30 +793,29 @@ test('erasing one of a row’s two people leaves the other’s row or work', asy
   assert.ok((await listWork(impor_id)).includes('2 meninggal'))
 })
 
-test('what first appears below the surveyed rows holds a program’s proposal', async () => {
+test('a program is asked about what first appears below the surveyed rows', async () => {
   // rows without a village cost no storing
-  const listOf = (nama: string) =>
-    csvOf([
-      ['nama_lengkap', 'nik', 'kode_desa', 'Ket', 'NIK Pengganti'],
-      ...Array.from({ length: MOST_PEOPLE * 1.25 }, (_, n) => ['Warga', '', '1', n ? '' : 'lansia', '']),
-      [nama, '', '3204052002', 'sudah mampu', '3204050610267455'],
-    ])
-  const held = await watchHeld()
-  const sent = await desk.sendApi('usulan', listOf('Tukiyem *)'), { jawaban: { 'saring.3': 'semua' } })
-  const assumed: { parameter: string }[] = (await sent.progress()).belum_dipastikan ?? []
-  assert.deepEqual([assumed.map((one) => one.parameter), await held()], [['saring.4'], [1, 0, 1]])
-  await reread(sent.answer.impor_id, { 'saring.4': 'semua', 'saring.kaki': 'ya' }, 'operator_desa')
-  assert.deepEqual(await held(), [0, 0, 0])
+  const file = csvOf([
+    ['nama_lengkap', 'nik', 'kode_desa', 'Hasil Musdes', 'NIK Pengganti'],
+    ...Array.from({ length: MOST_PEOPLE * 1.2 }, () => ['Warga'.padEnd(80, 'h'), '', '1', '', '']),
+    ['Tukiyem', '', '3204052002', '', '3204050610267455'],
+    ['Tukinah', '', '3204052002', 'TMS', ''],
+  ])
+  const sent = await desk.sendApi('usulan', file)
+  assert.deepEqual(listOpen(sent.answer), [])
+  assert.deepEqual([sent.answer.tahap, sent.tahap], ['diperiksa', 'disusun'])
+  assert.deepEqual(listOpen(await sent.progress()), ['saring.4=semua'])
+  const answered = await desk.sendApi('usulan', file, { jawaban: { 'saring.4': 'semua' } })
+  const { tahap, jumlah_tersimpan, rincian } = await answered.progress()
+  assert.deepEqual([tahap, jumlah_tersimpan], ['selesai', 1])
+  assert.match(rincian.join(), /1 tidak dibaca menurut isi sebuah kolom/)
 })
 
 test('a replaced reading’s aid waits on no page, and a column that it misread is work until it is taken back', async () => {
   const held = await watchHeld()
   const admin = await desk.officer('admin_kabkota')
   const { file, table } = familyWith('Info RW', ['', '', 'jadi TKI'])
-  const { impor_id } = (
-    await desk.sendApi('register', file, { jawaban: { kolom_benar: 'ya', daftar: 'pbi' } })
-  ).answer
-  await holdWhole(impor_id)
+  const impor_id = await sendHeld('register', file, { daftar: 'pbi' })
   const answers = { 'saring.13': 'semua', [`kolom.${table[0]?.indexOf('hubungan_keluarga')}`]: '' }
   await desk.doors.finish(admin, await reread(impor_id, answers))
   const { rows } = await desk.testDb.owner.query(
@@ -807,7 +837,7 @@ test('a replaced reading’s aid waits on no page, and a column that it misread 
 test('the task of a held file that an erasure rewrote ends with its last held proposal', async () => {
   const held = await watchHeld()
   const { people, file } = familyWith('Info Dusun', ['', '', 'mundur'])
-  const { impor_id } = (await desk.sendApi('usulan', file)).answer
+  const impor_id = await sendHeldRow(file)
   await desk.testDb.owner.query('update impor set dihapus_pada = jam() where impor_id = $1', [impor_id])
   assert.deepEqual(await held(), [1, 0, 1])
   await desk.sendPage('usulan', csvOf(tableOf(people)))
@@ -825,14 +855,10 @@ test('a program’s deciles reach the head only as they are confirmed or read an
     const rows = families.flatMap((family, n) =>
       family.slice(0, 1).map((one) => [one.nik, one.nama_lengkap, '7', n ? 'ragu' : 'sesuai']),
     )
-    const { answer } = await desk.sendApi(
-      'desil',
-      csvOf([['nik', 'nama_lengkap', 'desil', 'Hasil'], ...rows]),
-    )
-    await holdWhole(answer.impor_id)
+    const impor_id = await sendHeld('desil', csvOf([['nik', 'nama_lengkap', 'desil', 'Hasil'], ...rows]))
     await compare()
     assert.deepEqual(await held(), [0, 0, 1])
-    const next = await reread(answer.impor_id, {
+    const next = await reread(impor_id, {
       'saring.3': isRight ? 'semua' : `tanpa.${hashWord('ragu')}`,
     })
     await desk.doors.finish(await desk.officer('admin_kabkota'), next)
@@ -890,9 +916,7 @@ test('taking back a replaced reading withdraws only its own proposals, and the n
       'usulan',
       csvOf(tableOf([{ ...people[0], nama_ibu_kandung: 'Karsih', tempat_lahir: '' }])),
     )
-    const upload = { ...file, bytes: Buffer.from(file.bytes), purpose: {}, jawaban: {} }
-    const { impor_id } = (await desk.doors.sendApi(sender, upload)).answer
-    await holdWhole(impor_id)
+    const impor_id = await sendHeld('usulan', file, {}, sender)
     const next = await reread(impor_id, answers, sender)
     await desk.doors.finish(sender, next)
     assert.deepEqual(await held(), [1, 0, 1])
@@ -923,10 +947,7 @@ test('taking back a replaced register leaves what the new reading alone would ha
   await desk.send('register', csvOf(tableOf([{ ...people[0], nama_ibu_kandung: '' }])), {
     tanggal: '2026-10-01',
   })
-  const { impor_id } = (
-    await desk.sendApi('register', file, { jawaban: { kolom_benar: 'ya', daftar: 'pkh' } })
-  ).answer
-  await holdWhole(impor_id)
+  const impor_id = await sendHeld('register', file, { daftar: 'pkh' })
   const next = await reread(impor_id, answers)
   await desk.doors.finish(admin, next)
   assert.deepEqual(await held(), [0, 1, 1])
@@ -951,6 +972,7 @@ test('an attempt that stopped at a question waits no longer once its file is sto
   const { file } = listMisread()
   const url = '/impor/usulan?tujuan=register&asal=SIKS-NG&tanggal=2026-11-10&kolom_benar=ya&daftar=pbi'
   const checked = await desk.doors.request(admin, url, { type: 'text/csv', payload: file.bytes })
+  await holdWhole(desk.testDb.owner, checked.json().impor_id, { daftar: 'pbi' })
   await continueImpor(desk.deps, actor('sistem'), checked.json())
   assert.equal(await countTasks(), before + 1)
   await desk.send('register', file, { jawaban: { daftar: 'pbi', 'saring.13': 'semua' } })
@@ -992,7 +1014,7 @@ test('the ministry’s held register lists people only as confirmed and approved
     const { impor_id } = (
       await desk.doors.request(sender, url, { type: 'text/csv', payload: file.bytes })
     ).json()
-    await holdWhole(impor_id)
+    await holdWhole(desk.testDb.owner, impor_id, listed[0] ? {} : { daftar: 'pbi' })
     const takeOver = (officer: Actor) =>
       runAct(desk.deps, officer, (act) => {
         const input = { peristiwa_id: randomUUID(), impor_id, penerus_id: officer.petugas_id ?? '' }
@@ -1018,6 +1040,11 @@ test('while the nation is out of reach, no list is made with proposals from its 
   await runWithout(desk, [])
   const sender = await appointPusdatin('Bayu')
   const { name, bytes } = familyWith('Info Pusat', ['', '', 'jadi TKI']).file
-  await desk.doors.sendApi(sender, { name, bytes: Buffer.from(bytes), purpose: {}, jawaban: {} })
+  await desk.doors.sendApi(sender, {
+    name,
+    bytes: Buffer.from(bytes),
+    purpose: {},
+    jawaban: { 'saring.13': 'semua' },
+  })
   await assert.rejects(findHeld(), WorkerDown)
 })
