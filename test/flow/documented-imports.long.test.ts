@@ -162,7 +162,19 @@ const MELATI = { word: 'Melati', families: 2, file: withGroups }
 const NOTED = { word: 'mengundurkan diri', file: withNote }
 const THREE = { families: 3, file: plain }
 
+const withVerdict = (people: Member[]) => withColumn(6, 'Cek', 'ok', 'ok', 'ragu')(people)
+
 const CASES: readonly Case[] = [
+  { written: ['periksa.baris=tahan'], beside: 'daftar=pbi', file: withVerdict, effect: [IN, IN, OUT] },
+  { written: ['periksa.isi=lewati'], beside: 'daftar=pbi', file: withVerdict, effect: ALL },
+  {
+    written: ['periksa.nik=lewati'],
+    async file(people) {
+      await sendFile(plain([{ ...inventPeople()[1], nik: people[2]?.nik }]), '')
+      return plain(people)
+    },
+    effect: ALL,
+  },
   { written: ['kolom_benar=ya'], file: withOtherHeads, effect: ALL },
   { written: ['--kolom-benar'], file: withOtherHeads, effect: ALL },
   {

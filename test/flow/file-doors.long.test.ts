@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
+import { isOpenQuestion, type TableQuestion } from '../../src/platform/lib/formats/table/table-question.ts'
 import { tmpdir } from 'node:os'
 import { after, test } from 'node:test'
 import { createAnggaran } from '../../src/benefits/anggaran/create-anggaran.ts'
@@ -18,7 +19,6 @@ import { clientOf, createOfficeApp, doorsOf } from '../support/office-client.ts'
 import { askAgain, payFor, proposeEnd, step } from '../support/aid/pbi.ts'
 import { act, createRegency, DESA, type OfficerName, runWithout } from '../support/regency.ts'
 import { sendTable } from '../support/files/table-form.ts'
-import { WAITING_PAGE } from '../../src/core/perkara/approval/approval-work.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())
@@ -282,17 +282,24 @@ for (const isOutside of [false, true])
     assert.deepEqual(await act(regency, 'sistem', (own) => compareRecorded(own, 'belum', '3201')), [])
   })
 
-test('names by API: the answer and the decree’s second officer are told what was not asked', async () => {
+test('names by API get the page’s checks, and the office remembers no parameter', async () => {
   const at = { regency, periode: '2026-11', hari: '2026-11-10' }
-  const { anggaran_id, nik, paper } = await prepareAnggaran(at, 'kosong')
-  const send = (tindakan: string, input: object = {}): ReturnType<typeof ask> =>
-    ask('budi', 'POST', `/api/v1/anggaran/${tindakan}`, { peristiwa_id: randomUUID(), anggaran_id, ...input })
-  const told = /belum memastikan arti kolom .{1,6}NIK Pengganti/
-  const { body } = await send('uploadPenerima', { tabel: `NIK,NIK Pengganti\n${nik},3201014107550007\n` })
-  assert.match(body, told)
-  const [, draf_id] = /"draf_id":"([^"]+)/.exec((await send('freezeKeputusan')).body) ?? []
-  await send('recordKeputusan', { ...paper, draf_id })
-  assert.match((await ask('hendra', 'GET', WAITING_PAGE)).body, told)
+  const { anggaran_id, nik } = await prepareAnggaran(at, 'kosong')
+  const send = async (bacaan: object) => {
+    const tabel = `NIK,Cek Kadus,Nomor Lain\n${nik},ragu,\n3201014107550007,ok,3201014107550008\n3201014107550009,ok,\n`
+    const sent = { peristiwa_id: randomUUID(), anggaran_id, tabel, bacaan }
+    return (await ask('budi', 'POST', '/api/v1/anggaran/uploadPenerima', sent)).json()
+  }
+  const open: TableQuestion[] = (await send({})).pertanyaan.filter(isOpenQuestion)
+  assert.deepEqual(
+    open.map(({ teks }) => /"(.*?)"/.exec(teks)?.[1]),
+    ['Nomor Lain', 'Cek Kadus'],
+  )
+  const chosen = open.map(({ parameter, pilihan }) => [parameter, pilihan.at(-2)?.nilai])
+  assert.equal((await send(Object.fromEntries(chosen))).hasil.dicatat, 1)
+  assert.equal((await send({})).pertanyaan.filter(isOpenQuestion).length, 2)
+  const held = await send({ 'periksa.baris': 'tahan', 'periksa.isi': 'lewati', keliru: 'lewati' })
+  assert.match(held.hasil.baris_ditahan, /^3: /)
 })
 
 test('the registry’s file is taken back: earlier answers return, later ones stay, and it can be recorded anew', async () => {
@@ -372,7 +379,7 @@ test('payments by API: a stranger’s account is no payment to the family, and u
   for (const [headings, names, told, payments] of [
     ['Bank Account Name', 'Maryoto', /"baris_nama_lain":"2"/, 0],
     ['Nama di Buku Tabungan', 'Maryoto', /"baris_nama_lain":"2"/, 0],
-    ['BENEFICIARY_NAME', 'DJUMADI', /dibandingkan dengan register/, 1],
+    ['BENEFICIARY_NAME', 'DJUMADI', /"pembayaran_dicatat":1/, 1],
     ['Nama,Bank Account Name', 'Jumadi,Maryoto', /pengambil_lain/, 1],
     ['Debit Account Name', 'Dinas Sosial', /menurut nomornya saja/, 1],
   ] as const) {
@@ -475,7 +482,7 @@ test('OpenSID’s temporary number is none: a list of names finds him by his car
   const sent = { peristiwa_id: randomUUID(), berkas_pembayaran: await store(report) }
   assert.match(
     (await ask('agus', 'POST', '/api/v1/pembayaran/recordPembayaran', sent)).body,
-    /1[.]nik.:.galat.nomor_sementara/,
+    /"tanpa_orang":"2"/,
   )
 })
 

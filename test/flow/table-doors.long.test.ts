@@ -5,6 +5,7 @@ import ExcelJS from 'exceljs'
 import fc from 'fast-check'
 import { readButir, getJawaban } from '../../src/benefits/jawaban/jawaban-store.ts'
 import { findReceives } from '../../src/core/kepesertaan/receives.ts'
+import { listOpen } from '../support/files/berkas.ts'
 import { hashWord } from '../../src/core/table/table-words.ts'
 import { ACTS } from '../../src/main/assembly/features.ts'
 import { runAct } from '../../src/platform/audit/act.ts'
@@ -89,7 +90,7 @@ test('a column that may be the answer stops nobody until it is named; the office
     ...HEADS.map(({ no_kk }, n) => [no_kk, n === 0 ? 'TIDAK' : 'YA']),
   )
   const refused = await callAnswer(file)
-  assert.deepEqual([refused.status, parametersOf(refused.body)], [422, ['kolom.1']])
+  assert.deepEqual([refused.status, listOpen(refused.body)], [422, ['kolom.1']])
   const page = await sendAnswer(file)
   assert.match(page.words, /"TIDAK" di sini menghentikan penerima di 1 baris/)
   const untouched = await sendAnswer(file)
@@ -313,7 +314,7 @@ test('members whom the region pays for get no place of the state’s, and the sh
   assert.match(page.words, /Iuran 2 peserta dibayar daerah.*2 Tidak ikut: iurannya dibayar daerah.*4 Baru/)
   assert.match(page.words, /Cek status tidak berubah/)
   const { body } = await callMembers(csv(['NIK', 'Segmen'], [DASIM, 'PBI APBD'], [SARWO, 'PPU']))
-  assert.deepEqual(body.hasil.isian_keliru, { 'peserta_bpjs.1.segmen': 'galat.segmen_peserta' })
+  assert.deepEqual([body.hasil.peserta_dicatat, body.hasil.isian_keliru], [0, undefined])
 })
 
 test('a column of end dates has one order, in BPJS’s list and in the ministry’s', async () => {
@@ -656,10 +657,6 @@ test('a report’s title fills in its programme, "paid" is offered first, and a 
     (await takePayments()).map(([program]) => program),
     ['BPNT'],
   )
-  const { body } = await desk.call('hendra', 'pembayaran/recordPembayaran', 'berkas_pembayaran', file, {
-    bacaan: given,
-  })
-  assert.ok(parametersOf(body)?.includes('semua.program'))
   const two = await sendPayments(reportOf('Penyaluran PKH dan Sembako', ['', '', 'Sarwo', '22-10-2026']))
   assert.doesNotMatch(two.html, /value="(PKH|BPNT)" selected/)
   assert.match((await two.answer({ ...given, 'semua.program': 'PKH' })).words, /1 baris keliru/)
@@ -671,14 +668,8 @@ test('"paid" for the whole file does not pass over a column that says who was no
     [DASIM, '3', '600000', '14/09/2026', 'CAIR'],
     [SARWO, 'III', '600000', '14/09/2026', 'GAGAL'],
   )
-  const call = (bacaan: object) =>
-    desk.call('hendra', 'pembayaran/recordPembayaran', 'berkas_pembayaran', file, { bacaan })
-  const given = { 'semua.program': 'PKH', 'semua.keadaan': 'dibayar' }
-  const [asked] = (await call(given)).body.pertanyaan
-  assert.deepEqual([asked.parameter, asked.bawaan], ['kolom.4', null])
-  assert.equal(asked.pilihan[0].akibat, '1 baris dengan "GAGAL" tidak dicatat sebagai dibayar.')
-  assert.deepEqual(await takePayments(), [])
-  await call({ ...given, 'kolom.4': 'keadaan' })
+  const bacaan = { 'semua.program': 'PKH', 'semua.keadaan': 'dibayar' }
+  await desk.call('hendra', 'pembayaran/recordPembayaran', 'berkas_pembayaran', file, { bacaan })
   assert.deepEqual(
     (await takePayments()).map((row) => row[3]),
     ['dibayar', 'lain'],

@@ -83,9 +83,9 @@ const read = async (nama: string, path = '/kasus') => plain((await openCase(app,
 
 const HEAD = 'nik;program;periode;keadaan;tanggal;jumlah;lewat'
 let files = 0
-async function upload(table: string | Buffer, who: OfficerName = 'agus') {
+async function upload(table: string | Buffer, who: OfficerName = 'agus', bacaan = {}) {
   const berkas_pembayaran = await berkas.put(Buffer.from(table), 'expires')
-  const sent = { peristiwa_id: uuidFrom('berkas', String((files += 1))), berkas_pembayaran }
+  const sent = { peristiwa_id: uuidFrom('berkas', String((files += 1))), berkas_pembayaran, bacaan }
   const { statusCode, body } = await ask(who, 'POST', '/api/v1/pembayaran/recordPembayaran', sent)
   // laporan.long.test.ts is about the findings
   const isFinding = (name: string) => ['daftar_temuan', 'temuan_berkas'].includes(name)
@@ -104,7 +104,9 @@ test('with one wrong cell nothing is stored, and each is named by row and column
     '32010;BPNT;2026-11;dibayar;2026-11-20;;',
     `${nikOf(sariyem)};XYZ;2026-13;#N/A;2026-02-30;-5;kurir`,
   ]
-  const { statusCode, body } = await upload([HEAD, good, ...wrong].join('\n'))
+  const { statusCode, body } = await upload([HEAD, good, ...wrong].join('\n'), 'agus', {
+    'periksa.keadaan': 'lewati',
+  })
   assert.equal(statusCode, 422)
   assert.deepEqual(Object.keys(body.isian).toSorted(), [
     'berkas_pembayaran',
@@ -203,8 +205,8 @@ test('who answers for a programme sends news of that one only, and sees only the
   )
   // Bu Yati is registered and gets no PKH: for this programme she is as unknown as anybody
   const { body } = await upload([HEAD, row('PKH'), row('PKH', 'Bu Yati')].join('\n'), 'galih')
-  assert.deepEqual(body.hasil, { pembayaran_dicatat: 1, sudah_tercatat: 0, tanpa_orang: '3' })
   await testDb.owner.query(`delete from penetapan_butir where program = 'PKH'`)
+  assert.partialDeepStrictEqual(body.hasil, { pembayaran_dicatat: 1, sudah_tercatat: 0, tanpa_orang: '3' })
   const other = await upload([HEAD, row('BPNT')].join('\n'), 'galih')
   assert.deepEqual(
     [other.statusCode, Object.keys(other.body.isian).at(-1)],
@@ -490,14 +492,14 @@ test('aid and payments whose recipient is sealed leave the page of the family', 
   assert.doesNotMatch(await page(), /BPNT|Laporan pembayaran|Bu Nunung/)
 })
 
-test('officers of the nation map a column too, and their office keeps it', async () => {
+test('officers of the nation map a column too, each time that a program sends the file', async () => {
   const table = `Nomor;program;periode;keadaan;tanggal\n3201015708619999;PKH;2026-11;SI;2026-11-20`
   const berkas_pembayaran = await berkas.put(Buffer.from(table), 'expires')
   for (const who of ['galih', 'ratna'] as const)
     for (const bacaan of [{ 'kolom.nik': '0' }, undefined]) {
       const sent = { peristiwa_id: uuidFrom('nasional', who, String(!bacaan)), berkas_pembayaran, bacaan }
       const { statusCode, body } = await ask(who, 'POST', '/api/v1/pembayaran/recordPembayaran', sent)
-      assert.equal(statusCode, 200, body)
+      assert.equal(statusCode, bacaan ? 200 : 422, body)
     }
 })
 

@@ -28,6 +28,7 @@ import { createFamily } from '../../../test/support/aid/jawaban.ts'
 import { createPasangan, judge as judgeAs, mergePasangan } from '../../../test/support/records/pasangan.ts'
 import { findAkar } from '../../core/penduduk/merged-store.ts'
 import { loadWilayah } from '../../core/wilayah/wilayah.ts'
+import { holdRows, holdWhole } from '../../../test/support/files/earlier-import.ts'
 import { runImpor } from '../../intake/impor/run-impor.ts'
 import { createImporFiles } from '../../intake/impor/store/impor-files.ts'
 import { idsOf } from '../../intake/impor/store/row-ids.ts'
@@ -162,7 +163,11 @@ async function importRow(nama = '', nik = '', lahir = ''): Promise<Member> {
   const chunks = Readable.from([
     Buffer.from(`nama_lengkap,nik,tanggal_lahir,kode_desa\n${nama},${nik},${lahir},${DESA}\n`),
   ])
-  const impor = await runImpor(deps, actor('rina'), { chunks, nama_berkas: 'usulan.csv' })
+  const impor = await runImpor(deps, actor('rina'), {
+    chunks,
+    nama_berkas: 'usulan.csv',
+    said: { jawaban: { 'periksa.nik': 'lewati' } },
+  })
   assert.deepEqual([impor.tahap, impor.jumlah_tersimpan], ['selesai', 1])
   const ids = idsOf(impor.sidik_bi, 2)
   await advanceCase(regency, ids.perkara_id, 'layak')
@@ -274,7 +279,7 @@ test('an open pair holds the newer of two proposals that came by form', async ()
   assert.deepEqual(await tryFreeze(older, newer), [FROZEN, FROZEN])
 })
 
-test('a proposal whose own row refuses it enters no list until its program answers, and the others go on', async () => {
+test('a proposal that an earlier version held for its row enters no list until its program answers, and the others go on', async () => {
   const deps = { ...regency.setara, wilayah: loadWilayah(), files: createImporFiles(regency.setara.db) }
   const text = `nama_lengkap,nik,kode_desa,Ket\nTuminah,3201014107550007,${DESA},janda\nKasdi,3201010208560008,${DESA},ditolak musdes\n`
   const send = (jawaban = {}): ReturnType<typeof runImpor> =>
@@ -283,7 +288,10 @@ test('a proposal whose own row refuses it enters no list until its program answe
       nama_berkas: 'usulan.csv',
       said: { jawaban },
     })
-  const { sidik_bi } = await send()
+  const { impor_id, sidik_bi } = await send()
+  await holdWhole(testDb.owner, impor_id)
+  await send()
+  await holdRows(testDb.owner, impor_id, [3])
   const [stays, left] = [idsOf(sidik_bi, 2), idsOf(sidik_bi, 3)]
   for (const { perkara_id } of [stays, left]) await advanceCase(regency, perkara_id, 'layak')
   const readPage = async (): Promise<string> =>

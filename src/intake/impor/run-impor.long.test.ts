@@ -45,6 +45,9 @@ await testDb.setJam('2026-11-20T03:00:00Z')
 const rina = await officer('Rina', 'operator_desa', '3204')
 const tono = await officer('Tono', 'pusdatin', '')
 
+/** So many proposals of one village are asked about. */
+const MANY = { said: { jawaban: { 'periksa.desa': 'lewati' } } }
+
 let files = 0
 async function importText(actor: Actor, text: string, input: Partial<ImporInput> = {}) {
   const path = join(dir, `usulan-${(files += 1)}.csv`)
@@ -241,7 +244,7 @@ test('while a large file is checked, its import says how many rows were read', a
   }
   const elsewhere = ALI.replace('3204092005', '3201011003').repeat(12_000)
   const input = { chunks: Readable.from([Buffer.from(HEADER + elsewhere)]), nama_berkas: 'banyak.csv' }
-  const impor = await runImpor({ ...deps, files }, rina, input)
+  const impor = await runImpor({ ...deps, files }, rina, { ...input, ...MANY })
   assert.deepEqual([impor.tahap, impor.jumlah, impor.jumlah_tersimpan], ['selesai', 12_000, 0])
   assert.ok(
     seen.some((jumlah) => jumlah >= 10_000),
@@ -273,6 +276,7 @@ test('a batch that needs a lock of the next one, which waits for its turn, does 
   const impor = await importText(
     rina,
     HEADER + person('Awal', '100771') + elsewhere + person('Zainal', '100772'),
+    MANY,
   )
   assert.deepEqual([impor.tahap, impor.kursor, impor.jumlah_tersimpan], ['selesai', 2_003, 2])
   assert.equal(impor.macet_di, null, 'no time limit has ended it')
@@ -304,9 +308,13 @@ test('killed in the middle and started again: nothing is lost or stored twice', 
   const child = fileURLToPath(import.meta.resolve('./impor-for-test.ts'))
   const urls = JSON.stringify(roleUrls(testDb.url))
   for (const killAt of [1, 2_100]) {
-    const running = spawn(process.execPath, [child, dir, path, tono.petugas_id ?? '', urls], {
-      stdio: ['ignore', 'pipe', 'inherit'],
-    })
+    const running = spawn(
+      process.execPath,
+      [child, dir, path, tono.petugas_id ?? '', urls, JSON.stringify(MANY)],
+      {
+        stdio: ['ignore', 'pipe', 'inherit'],
+      },
+    )
     for await (const chunk of running.stdout)
       if (Number(String(chunk).trim().split('\n').at(-1)) >= killAt) break
     running.kill('SIGKILL')
@@ -318,7 +326,7 @@ test('killed in the middle and started again: nothing is lost or stored twice', 
   const stored = (await countOf('usulan')) - before.usulan
   assert.ok(middle && middle.kursor > 0 && middle.kursor < 7_201, 'killed in the middle')
   assert.equal(stored, middle.jumlah_tersimpan)
-  const impor = await runImpor(deps, tono, { chunks: readChunks(path), nama_berkas: 'besar.csv' })
+  const impor = await runImpor(deps, tono, { chunks: readChunks(path), nama_berkas: 'besar.csv', ...MANY })
   assert.deepEqual([impor.tahap, impor.jumlah, impor.kursor], ['selesai', 7_200, 7_201])
   assert.equal((await countOf('usulan')) - before.usulan, impor.jumlah_tersimpan)
   assert.equal((await countOf('audit')) - before.audit, impor.jumlah_tersimpan + 1)
@@ -343,7 +351,7 @@ test('two processes with the same file store each row once', async () => {
       .replaceAll('3204010101', '3204020202')
       .replaceAll(/320401(\d\d)0590/g, '320402$10690'),
   )
-  const send = () => runImpor(deps, tono, { chunks: readChunks(path), nama_berkas: 'sama.csv' })
+  const send = () => runImpor(deps, tono, { chunks: readChunks(path), nama_berkas: 'sama.csv', ...MANY })
   const results = await Promise.all([send(), send()])
   assert.deepEqual(
     results.map((impor) => [impor.tahap, impor.kursor]),

@@ -248,8 +248,10 @@ async function addFamilies(names: string[], program = 'BPNT') {
   for (const nama of names) families.set(nama, await createFamily(regency, nama, DESA, { program }))
 }
 
+const AS_WRITTEN: object = { 'periksa.keadaan': 'lewati' }
+
 /** Each row is a name and the cells after the NIK. */
-async function upload(day: string, rows: string[], who: OfficerName = 'agus', bacaan = {}) {
+async function upload(day: string, rows: string[], who: OfficerName = 'agus', bacaan = AS_WRITTEN) {
   await setDay(day)
   const lines = rows.map((row) => row.replace(/^\w+/, (nama) => families.get(nama)?.nik ?? nama))
   const table = [HEAD, ...lines.map((line) => line + ','.repeat(8 - line.split(',').length))].join('\n')

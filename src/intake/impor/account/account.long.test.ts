@@ -117,7 +117,10 @@ test('a script runs on unattended with what it always sent, and stops only where
   const asked = await command(berkas('23-nama-dua-kali.xlsx'))
   assert.deepEqual([asked.kode_keluar, await count()], [2, before])
   assert.match(asked.text, /bisa berarti sama.*Nama, Nama Anggota[\s\S]*Rukmini Gaharu: Hubungan istri/)
-  assert.match((await command(berkas('23-nama-dua-kali.xlsx'), { uji: '' })).text, /dengan --kolom-benar/)
+  assert.match(
+    (await command(berkas('23-nama-dua-kali.xlsx'), { uji: '' })).text,
+    /--kolom-benar: sudah benar/,
+  )
 })
 
 test('--uji gives the codes that storing gives: names of months are dates for both', async () => {
@@ -174,7 +177,7 @@ test('the command line names the village, a word, a misspelt village, the sheets
       })),
     )
   const book = await xlsxOf({ Diusulkan: named(two), Dicoret: named(three) })
-  assert.match((await command(book)).text, /0 usulan disimpan[\s\S]*Desa "Tjileunji" tidak ditemukan/)
+  assert.match((await command(book)).text, /Desa "Tjileunji" tidak ditemukan[\s\S]*--jawab "kata\.desa\./)
   await assert.rejects(command(book, { lembar: 'Lain' }), /--lembar/)
   await command(book, { lembar: 'diusulkan', urutan: 'bulan', kata: `desa:Tjileunji=${CILEUNYI_WETAN}` })
   assert.deepEqual(

@@ -275,7 +275,10 @@ test('the guards read a long file to its end before anything is stored', async (
   const start = `nama_lengkap,hubungan_keluarga,kode_desa,ket,id_keluarga\n${row('Orang Jauh').repeat(30_000)}`
   const end =
     row('Pak Akhir', 'suami', '', 'A1') + row('Pak Lain', 'suami', '', 'A1') + row('Mbah Akhir', '', 'wafat')
-  const impor = await proposals.call({ name: 'panjang.csv', bytes: start + end })
+  const impor = await proposals.call(
+    { name: 'panjang.csv', bytes: start + end },
+    { 'periksa.desa': 'lewati' },
+  )
   assert.equal(impor.tahap, 'disusun')
   assert.match(JSON.stringify(impor), /"parameter":"dua_suami".*"parameter":"baris.30004"/)
   assert.equal(await countPeople(), before)
@@ -376,11 +379,11 @@ test('an archive is not stored unasked, whether it comes first or is the only li
   const file = await xlsxOf({ Petunjuk: [['Isi dengan huruf besar']], 'Tidak Layak': tableOf(only) })
   assert.equal((await proposals.call(file)).tahap, 'disusun')
   assert.deepEqual(namesOf(await storedOf([...old, ...now, ...only])), namesOf(now))
-  await proposals.call(file, { lembar: 'Tidak Layak' })
+  await proposals.call(file, { lembar: 'Tidak Layak', daftar: 'usulan' })
   assert.equal((await storedOf(only)).length, 3)
 })
 
-test('a program’s head, wife and child without a card are stored, and wife and child get a task', async () => {
+test('a wife and child without a card follow their head, and get a task if a program says otherwise', async () => {
   const countTasks = async () =>
     (
       await desk.testDb.owner.query(
@@ -390,8 +393,9 @@ test('a program’s head, wife and child without a card are stored, and wife and
   for (const door of ['usulan', 'register'] as const)
     for (const send of [desk.send, desk.sendApi]) {
       const [people, before] = [inventFamilies(1).flat().map(withoutCard), await countTasks()]
-      await send(door, csvOf(tableOf(people)))
-      assert.deepEqual([(await storedOf(people)).length, await countTasks()], [3, before + 2])
+      const isAlone = send === desk.sendApi
+      await send(door, csvOf(tableOf(people)), { jawaban: isAlone ? { tanpa_kk: 'sendiri' } : {} })
+      assert.deepEqual([(await storedOf(people)).length, await countTasks()], [3, before + (isAlone ? 2 : 0)])
     }
 })
 

@@ -152,12 +152,23 @@ test('who was left out of one register is asked about again in the next', async 
   assert.match((await open('register', listOf(530))).text(), /Semua 3 Perlu dilihat 1/)
 })
 
-test('a program’s file with such values is stored as it always was', async () => {
-  const rows = ['Dahlia', 'Dahlia', 'Melati'].map(
-    (regu, n) => `${nik(50 + n)},Skrip ${regu}${n},3302162003,ya,${regu}`,
+test('a program is asked about such values, uses what a page has answered, and teaches nothing', async () => {
+  const listOf = (from: number) =>
+    csv(
+      'nik,nama_lengkap,kode_desa,pkh,Regu',
+      ...['Dahlia', 'Dahlia', 'Melati'].map(
+        (regu, n) => `${nik(from + n)},Skrip ${regu}${from + n},3302162003,ya,${regu}`,
+      ),
+    )
+  const send = async (from: number, jawaban = {}) =>
+    (await desk.sendApi('register', listOf(from), { wilayah: BANYUMAS, jawaban })).tahap
+  assert.deepEqual(
+    [await send(50), await send(50, { 'periksa.isi': 'lewati' }), await send(53)],
+    ['disusun', 'selesai', 'disusun'],
   )
-  await desk.sendApi('register', csv('nik,nama_lengkap,kode_desa,pkh,Regu', ...rows), { wilayah: BANYUMAS })
   assert.equal((await storedIn('3302162003')).length, 3)
+  await desk.sendPage('register', listOf(56), { wilayah: BANYUMAS })
+  assert.equal(await send(53), 'selesai')
 })
 
 test('no card becomes a NIK', async () => {

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { after, test } from 'node:test'
-import { berkas, createDesk } from '../../../../test/support/files/berkas.ts'
+import { berkas, createDesk, listOpen } from '../../../../test/support/files/berkas.ts'
 import { sql } from 'kysely'
 import { runAct } from '../../../platform/audit/act.ts'
 import { hashWord } from '../../../core/table/table-words.ts'
@@ -87,7 +87,7 @@ test('signs around 16 digits are no part of a NIK or card, on the page and for a
   assert.deepEqual(await namesOf(1, 2, 3, 4, 5, 6), names)
 })
 
-test('a number that is not read holds its own row until it is dismissed, but none of a program', async () => {
+test('a number that is not read holds its own row until it is dismissed, and a program is asked', async () => {
   const file = (n: number): Sent =>
     csv(
       `Susulan ${nik(n + 5)},,,,`,
@@ -105,8 +105,9 @@ test('a number that is not read holds its own row until it is dismissed, but non
   assert.deepEqual(await namesOf(10, 11), ['Sariyem', ''])
   assert.match(await readResult(impor_id), /\n4,.*DITAHAN_NOMOR.*ada nomor yang tidak dibaca/)
   await answerLater(impor_id, { 'periksa.nomor.4': 'lewati' })
-  await desk.sendApi('register', file(30), sending({}))
-  assert.deepEqual(await namesOf(10, 11, 31), ['Sariyem', 'Kasinah', 'Kasinah'])
+  const { answer } = await desk.sendApi('register', file(30), sending({}))
+  assert.deepEqual(listOpen(answer), ['saring.4=semua'])
+  assert.deepEqual(await namesOf(10, 11, 30, 31), ['Sariyem', 'Kasinah', '', ''])
 })
 
 test('the count of numbers names the cards, the repeats and the rows that are left out', async () => {
@@ -192,7 +193,7 @@ test('a mix that she chooses holds its rows and is not remembered; one that was 
     [impor_id],
   )
   assert.equal(saved.rowCount, 1)
-  await desk.sendApi('register', file(60), sending({}))
+  await desk.sendApi('register', file(60), sending(dismissed))
   assert.deepEqual(await namesOf(50, 51, 60, 61), ['', 'Rukmini', '', 'Rukmini'])
   const unsure = csv(
     'kode_desa,NIK,Kepala Keluarga,Nama Penerima,No Identitas',

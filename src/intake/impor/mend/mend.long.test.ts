@@ -8,7 +8,6 @@ import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { changeIndividu } from '../../../core/penduduk/change-individu.ts'
 import type { IndividuFakta } from '../../../core/penduduk/individu.ts'
 import { endAnggota } from '../../../core/penduduk/keluarga/keluarga-store.ts'
-import { acceptColumns } from '../susunan/answer-program.ts'
 import { approveImpor } from '../register/approve-impor.ts'
 import { settleSusunan } from '../susunan/settle-susunan.ts'
 import { openKept, resumeImpor, startImpor } from '../run-impor.ts'
@@ -49,7 +48,7 @@ async function storeAsFirstRead(
   // the first reading asked nothing about families of one
   const [run, begun] = [{ ...deps, act }, await resume()]
   const said = { jawaban: { tanpa_kk: 'sendiri' } }
-  await acceptColumns(run, actor, await settleSusunan(run, begun, await openKept(run, begun), { said }), true)
+  await settleSusunan(run, begun, await openKept(run, begun), { said, acceptsColumns: true })
   await resume()
   if (purpose) await act((own) => approveImpor.run(own, { peristiwa_id: uuidFrom(impor_id), impor_id }, null))
   await resume()

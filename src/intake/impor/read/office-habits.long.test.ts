@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
-import { createDesk } from '../../../../test/support/files/berkas.ts'
+import { GO_ON, createDesk } from '../../../../test/support/files/berkas.ts'
 import {
   CILEUNYI_WETAN,
   csvOf,
@@ -76,7 +76,7 @@ test('"(Alm)" on a name is asked, unless it is about the father', async () => {
   const people = inventFamilies()
     .flat()
     .map((one, n) => ({ ...one, nama_lengkap: names[n] ?? one.nama_lengkap }))
-  const { added, text } = await send('register', csvOf(tableOf(people)))
+  const { added, text } = await send('register', csvOf(tableOf(people)), { jawaban: GO_ON })
   assert.deepEqual(added, told(people.slice(2)))
   assert.match(text, /"\(alm\) pada nama" di kolom status_dasar, 1 baris/)
 })

@@ -23,6 +23,7 @@ import { createImporFiles } from '../store/impor-files.ts'
 import { type Impor, lockImpor } from '../store/impor-store.ts'
 import { refusalOf, resumeImpor, runImpor } from '../run-impor.ts'
 import { approveImpor } from './approve-impor.ts'
+import { GO_ON } from '../../../../test/support/files/berkas.ts'
 
 const wilayah = loadWilayah()
 const dir = await mkdtemp(join(tmpdir(), 'setara-register-'))
@@ -65,10 +66,10 @@ async function openRegister() {
     return findActor(testDb.db, await addPetugas(deps, { nama, ...term }))
   }
   const officers = { agus: await appoint('Agus'), wati: await appoint('Wati') }
-  const check = async (actor: Actor, text: string | Buffer): Promise<Impor> => {
+  const check = async (actor: Actor, text: string | Buffer, said = {}): Promise<Impor> => {
     const path = join(dir, `${(files += 1)}.csv`)
     await writeFile(path, text)
-    return runImpor(deps, actor, { chunks: readChunks(path), nama_berkas: 'besar.csv', ...REGISTER })
+    return runImpor(deps, actor, { chunks: readChunks(path), nama_berkas: 'besar.csv', ...REGISTER, said })
   }
   const approve = async (actor: Actor, { impor_id }: Impor) => {
     await runAct(deps, actor, (act) =>
@@ -190,7 +191,9 @@ test('a file whose second half is lost or broken: holes are refused; rows that s
   assert.deepEqual([refused?.alasan, refused?.baris], ['berlubang', half.split('\n').length])
   // the columns have slipped to the right
   const rest = WHOLE.slice(900).join('')
-  const slipped = await check(agus, half + rest.replaceAll(/^/gm, '"",').replace(/"",$/, ''))
+  const slipped = await check(agus, half + rest.replaceAll(/^/gm, '"",').replace(/"",$/, ''), {
+    jawaban: GO_ON,
+  })
   assert.equal(slipped.jumlah_ditolak, rest.split('\n').length - 1)
   const { jumlah_tersimpan, jumlah_diperbarui } = await store(agus, slipped)
   assert.equal(jumlah_tersimpan + jumlah_diperbarui, half.split('\n').length - 2)

@@ -61,16 +61,16 @@ Siti Contoh,P,2,3201011001,hidup
   const plain = await check(file, '--uji')
   assert.match(plain.stdout, /--jawab "kolom.4=-": Hal lain[\s\S]*--kamus dtks/)
   const json = await check(file, '--uji', '--json', '--jawab', 'kolom.4=-;kamus=dtks')
-  assert.doesNotMatch(plain.stdout + json.stdout, /Contoh/)
+  assert.doesNotMatch(plain.stdout + json.stdout, /Ujang|Siti/)
   const { pertanyaan, kolom_berkas, laporan } = JSON.parse(json.stdout)
   assert.deepEqual(
     [
-      pertanyaan.map((one: { parameter: string }) => one.parameter),
-      pertanyaan[0].jawaban,
+      pertanyaan.slice(0, 2).map((one: { parameter: string }) => one.parameter),
+      pertanyaan[1].jawaban,
       kolom_berkas[4].sebagai,
       laporan[0],
     ],
-    [['kamus', 'tanpa_kk', 'daftar'], 'dtks', '', '2 baris dibaca, 0 belum bisa disimpan.'],
+    [['daftar', 'kamus'], 'dtks', '', '2 baris dibaca, 0 belum bisa disimpan.'],
   )
   assert.match((await check(file, '--uji', '--jawab', 'kolom=4')).stderr, /--jawab/)
 })

@@ -70,7 +70,9 @@ const FILES: readonly [name: string, door: Send[0], told: RegExp, wilayah?: stri
 for (const [name, door, told, wilayah = '3204'] of FILES)
   test(`${name} stores what its clean twin stores, and says how it was read`, async () => {
     const twin = berkas(`bersih/${name.replace(/\.\w+$/, '.csv')}`)
-    assert.match(await assertAs(twin, door, berkas(name), { wilayah }), told)
+    // its title calls it a list of residents
+    const jawaban = name.includes('buku-induk') ? { daftar: 'usulan' } : {}
+    assert.match(await assertAs(twin, door, berkas(name), { wilayah, jawaban }), told)
   })
 
 test('NIKs that have lost their last digit in number cells refuse the file; whole numbers are read', async () => {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { textOf } from '../../../../../test/support/files/berkas-doors.ts'
-import { createDesk } from '../../../../../test/support/files/berkas.ts'
+import { GO_ON, createDesk } from '../../../../../test/support/files/berkas.ts'
 import {
   CILEUNYI_WETAN,
   csvOf,
@@ -51,7 +51,11 @@ test('people under a title that takes them out are not proposed, by page or by c
   ]
   for (const [n, title] of titles.entries()) {
     const { file, heads } = listUnder([[], title, ['RT 02'], ['C. Usulan tambahan']])
-    const { text } = await (n % 2 ? desk.send : desk.sendPage)('usulan', file, OPERATOR)
+    if (n % 2) assert.equal((await desk.send('usulan', file, OPERATOR)).kode_keluar, 2)
+    const { text } = await (n % 2 ? desk.send : desk.sendPage)('usulan', file, {
+      ...OPERATOR,
+      jawaban: n % 2 ? GO_ON : {},
+    })
     assert.deepEqual((await heads()).map(Boolean), [true, false, false, true], `${title}: ${text}`)
     assert.match(text, /6 orang di bawah baris 6: Menunggu/)
   }
@@ -64,7 +68,7 @@ test('a title between the tables of a web page takes its people out too', async 
   for (const send of [desk.send, desk.sendPage]) {
     const [living = [], dead = []] = inventFamilies(2)
     const page = `<h2>Usulan</h2>${htmlOf(living)}<h3>Data kematian</h3>${htmlOf(dead)}`
-    await send('usulan', { name: 'daftar.xls', bytes: page }, OPERATOR)
+    await send('usulan', { name: 'daftar.xls', bytes: page }, { ...OPERATOR, jawaban: GO_ON })
     assert.deepEqual(
       [(await storedOf(living)).every(Boolean), (await storedOf(dead)).some(Boolean)],
       [true, false],
@@ -75,8 +79,8 @@ test('a title between the tables of a web page takes its people out too', async 
 test('a first title above the head is about its own people only', async () => {
   for (const send of [desk.send, desk.sendPage]) {
     const { file, heads } = listUnder([[], ['B. Usulan baru']], [['A. Meninggal']])
-    await send('usulan', file, { ...OPERATOR, jawaban: send === desk.send ? {} : { daftar: 'usulan' } })
-    assert.deepEqual((await heads()).map(Boolean), [false, true])
+    const { text } = await send('usulan', file, { ...OPERATOR, jawaban: { daftar: 'usulan', ...GO_ON } })
+    assert.deepEqual((await heads()).map(Boolean), [false, true], text)
   }
 })
 
@@ -104,10 +108,10 @@ test('a programme holds for a file, a section or a sheet, and only once it is co
   const aid = async () => (await heads()).map((one) => one?.bantuan.join())
   assert.match(
     (await desk.send('register', file, { jawaban: VILLAGE })).text,
-    /menyebut PKH.*tidak dicatat.*--jawab bagian\.0=pkh/,
+    /Daftar apa ini\? Tampaknya: Penerima PKH/,
   )
-  assert.deepEqual(await aid(), ['', '', '', undefined])
-  await desk.send('register', file, { jawaban: { ...VILLAGE, daftar: 'pkh', 'bagian.7': 'bpnt' } })
+  assert.deepEqual(await aid(), Array(4).fill(undefined))
+  await desk.send('register', file, { jawaban: { ...VILLAGE, daftar: 'pkh', ...GO_ON } })
   assert.deepEqual(await aid(), ['PKH', 'BPNT', '', undefined])
   const [one = [], two = []] = inventFamilies()
   const book = await xlsxOf({ Warga: [HEAD, ...rowsOf(one)], 'BLT DD': [HEAD, ...rowsOf(two)] })
@@ -432,9 +436,8 @@ test('a note that names nobody is told, holds nobody, and its people can be chos
       ...OPERATOR,
       jawaban: { kolom_benar: 'ya', daftar: 'usulan', ...said },
     })
-    const { bantuan_ditahan, rincian } = await sent.progress()
-    assert.equal(bantuan_ditahan, undefined)
-    return rincian.join().includes('belum memastikan arti catatan')
+    assert.equal(sent.tahap, 'selesai')
+    return sent.answer.peringatan.join().includes('Ada catatan tentang orangnya')
   }
   const signed = listNoted('', ['Jumlah 3 orang', 'Bandung, 2 Mei 2026', 'Ketua RT 2', 'NAMA'])
   assert.deepEqual(

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
-import { assertAsTwin, berkas, createDesk } from '../../../../../test/support/files/berkas.ts'
+import { assertAsTwin, berkas, createDesk, GO_ON } from '../../../../../test/support/files/berkas.ts'
 import { csvOf, inventFamilies, tableOf } from '../../../../../test/support/aid/invented-lists.ts'
 import { occupationReader } from '../../../../core/penduduk/cells/code-tables.ts'
 import { readDesilCell, tellDesil } from '../../../../core/penduduk/desil.ts'
@@ -64,10 +64,14 @@ test('an unknown word becomes no value in any coded column, and is a finding on 
   const row = (nama: string, status: string) =>
     [nama, '3204092005', status, ...columns.map(() => 'entah')].join()
   const head = ['nama_lengkap', 'kode_desa', 'status_dasar', ...columns].join()
-  await desk.send('register', {
-    name: 'entah.csv',
-    bytes: `${head}\n${row('Sariyem', '')}\n${row('Karto', 'entah')}\n`,
-  })
+  await desk.send(
+    'register',
+    {
+      name: 'entah.csv',
+      bytes: `${head}\n${row('Sariyem', '')}\n${row('Karto', 'entah')}\n`,
+    },
+    { jawaban: { 'periksa.keadaan': 'lewati', ...GO_ON } },
+  )
   const [person, ...others] = await inVillage('3204092005')
   assert.deepEqual(others, [], 'somebody of unknown status is not stored as living')
   const told = Object.entries(person ?? {}).filter(([, value]) => value !== null && String(value) !== '')

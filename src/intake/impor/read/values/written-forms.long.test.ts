@@ -19,7 +19,10 @@ const VILLAGE = { wilayah: CILEUNYI_WETAN }
 /** Sends a file to the register. Returns the people whom it added, oldest first. */
 async function add(sent: Parameters<typeof desk.send>[1], sending?: Parameters<typeof desk.send>[2]) {
   const file = typeof sent === 'string' ? berkas(`../berkas-2/${sent}`) : sent
-  await desk.send(sending?.wilayah?.length === 10 ? 'usulan' : 'register', file, sending)
+  // some of the lists that a village proposes are titled as its residents
+  const isVillage = sending?.wilayah?.length === 10
+  const jawaban = { ...(isVillage && { daftar: 'usulan' }), ...sending?.jawaban }
+  await desk.send(isVillage ? 'usulan' : 'register', file, { ...sending, jawaban })
   const keyOf = (one: { nik: string | null; nama_lengkap: string }) => `${one.nik} ${one.nama_lengkap}`
   const people = (await desk.stored()).filter((one) => !seen.has(keyOf(one)))
   for (const one of people) seen.add(keyOf(one))
@@ -95,7 +98,10 @@ test('a questionnaire’s numbers are no part of a heading', async () => {
 })
 
 test('a group gives its name to its main part, not to a question under it', async () => {
-  const asked = await add('16-judul-kelompok-desa.xlsx', KEBANGGAN)
+  const asked = await add('16-judul-kelompok-desa.xlsx', {
+    ...KEBANGGAN,
+    jawaban: { 'periksa.isi': 'lewati' },
+  })
   assert.deepEqual(
     asked.map((one) => one.kode_desa),
     Array(6).fill(KEBANGGAN.wilayah),
