@@ -8,9 +8,8 @@ import type { Refusals } from './read/doubt-rows.ts'
 import { openAllRecords } from './read/open-file.ts'
 import type { Susunan } from './read/layout/susunan.ts'
 import { Tally } from './read/tally.ts'
-import { openKept } from './run-impor.ts'
 import { releaseFile } from './store/held-files.ts'
-import type { ImporDeps, ImporRun } from './store/impor-run.ts'
+import { type ImporDeps, type ImporRun, openKept } from './store/impor-run.ts'
 import type { Impor } from './store/impor-store.ts'
 
 /**

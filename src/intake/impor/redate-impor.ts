@@ -6,8 +6,7 @@ import type { TableAnswers } from '../../platform/lib/formats/table/table-questi
 import { Problem } from '../../platform/lib/problem.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import { NO_SOURCE, takeFile } from './lead-impor.ts'
-import { openKept } from './run-impor.ts'
-import type { ImporRun } from './store/impor-run.ts'
+import { type ImporRun, openKept } from './store/impor-run.ts'
 import { type Impor, lockImpor, markTakenBack } from './store/impor-store.ts'
 import { saveDraft } from './susunan/keep-draft.ts'
 

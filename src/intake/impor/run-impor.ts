@@ -2,7 +2,6 @@ import { randomUUID } from 'node:crypto'
 import { type Act, runAct, runBulkAct } from '../../platform/audit/act.ts'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
-import { findFileKey } from '../../platform/keys/file-content.ts'
 import { keepSubjectKeys } from '../../platform/keys/keys-store.ts'
 import { rememberBlindIndex } from '../../platform/keys/remember-blind-index.ts'
 import type { FileSource } from '../../platform/lib/formats/csv/csv-file.ts'
@@ -16,20 +15,8 @@ import { BIT, NOT_STORED } from './read/values/codes.ts'
 import type { RelationCodes } from '../../core/penduduk/cells/code-tables.ts'
 import { withoutQuotes } from './check/guard.ts'
 import type { FileKeys } from './check/file-keys.ts'
-import type { ImporDeps, ImporRun } from './store/impor-run.ts'
-import {
-  beginImpor,
-  fileKeyIdOf,
-  getImpor,
-  type Impor,
-  isListOfGone,
-  lockImpor,
-  markChecked,
-  markDone,
-  markRefused,
-  markStuck,
-  noteRead,
-} from './store/impor-store.ts'
+import { type ImporDeps, type ImporRun, openKept } from './store/impor-run.ts'
+import { beginImpor, getImpor, type Impor, isListOfGone, lockImpor, markChecked, markDone, markRefused, markStuck, noteRead } from './store/impor-store.ts'
 import type { CheckCounts, Tujuan } from './check/check-types.ts'
 import { enqueueRecipients } from './register/list-recipients.ts'
 import { openRegisterAnomali, recheckAll } from './register/register-anomali.ts'
@@ -231,13 +218,6 @@ async function takeSteps(
   if (done.tujuan === 'register' && done.jumlah_diperbarui > 0 && actor.kabkota !== '*')
     await recheckAll((fn) => run.act(fn))
   return done
-}
-
-/** The stored file of an import. Problem berkas.dimusnahkan. */
-export async function openKept({ files, act }: ImporRun, impor: Impor): Promise<FileSource> {
-  const key = await act((own) => findFileKey(own, fileKeyIdOf(impor)))
-  if (!key) throw new Problem('berkas.dimusnahkan')
-  return files.read(impor.impor_id, key)
 }
 
 async function checkStep(

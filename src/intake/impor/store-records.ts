@@ -1,5 +1,5 @@
 import { sql } from 'kysely'
-import { enterLayer } from '../../platform/db/session.ts'
+import { limitLockWaits } from '../../platform/db/plans.ts'
 import type { FileSource } from '../../platform/lib/formats/csv/csv-file.ts'
 import { BIT, NOT_STORED } from './read/values/codes.ts'
 import { findEarlier, pairRows } from './mend/find-earlier.ts'
@@ -90,14 +90,10 @@ async function tellStalled(run: ImporRun, impor: Impor, onProgress: Progress): P
   // the lock may be on the import's own row
   await run
     .act(async (act) => {
-      await limitWaits(act)
+      await limitLockWaits(act, LOCK_WAIT)
       await markStuck(act, impor)
     })
     .catch(() => {})
-}
-
-function limitWaits({ tx }: Act): Promise<void> {
-  return enterLayer(tx, { values: { lock_timeout: LOCK_WAIT } })
 }
 
 /** A batch holds the lock of its last row until its transaction ends. The next batch waits by asking for it. */
@@ -125,7 +121,7 @@ async function storeAfter(
     const written = list.map(({ read }) => read)
     await lanes.add(new Set(list.flatMap(keysOf)), async ({ before, isTaken }) => {
       const storeOne = async (act: Act): Promise<void> => {
-        await limitWaits(act)
+        await limitLockWaits(act, LOCK_WAIT)
         await lockRow(act, impor, last)
         reset(list, written, await findMasks(act, impor, first + 1, last))
         const file = { impor, ...columns }

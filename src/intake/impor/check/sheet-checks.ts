@@ -11,9 +11,9 @@ import { isDay, listOpenDays } from '../read/check-rows.ts'
 import { columnLabel } from '../../../core/table/vocabulary/column-names.ts'
 import type { Susunan } from '../read/layout/susunan.ts'
 import type { Verdicts } from '../sheet/verdict.ts'
-import { lacksVillage } from '../susunan/propose-susunan.ts'
 import { checkCount, checkUnaided, formatUnaided } from './check-count.ts'
 import { countRows, type Rows } from './guard.ts'
+import { lacksVillage } from '../susunan/fill-village.ts'
 
 /** The checks of an import's rows. `verdicts`: of those around the ones that a page shows. `ofWhole`: about whom the list lacks. */
 export function listSheetChecks(

@@ -10,10 +10,11 @@ import type { IndividuFakta } from '../../../core/penduduk/individu.ts'
 import { endAnggota } from '../../../core/penduduk/keluarga/keluarga-store.ts'
 import { approveImpor } from '../register/approve-impor.ts'
 import { settleSusunan } from '../susunan/settle-susunan.ts'
-import { openKept, resumeImpor, startImpor } from '../run-impor.ts'
+import { resumeImpor, startImpor } from '../run-impor.ts'
 import { getImpor } from '../store/impor-store.ts'
 import { firstIdOf } from './mend-aid.ts'
 import { textOf } from '../../../../test/support/files/berkas-doors.ts'
+import { openKept } from '../store/impor-run.ts'
 
 const desk = await createDesk()
 after(() => desk.close())

@@ -4,6 +4,10 @@ import type { FileStore } from '../../../platform/keys/file-store.ts'
 import type { Keystore } from '../../../platform/keys/keys.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import type { ImporFiles } from './impor-files.ts'
+import { findFileKey } from '../../../platform/keys/file-content.ts'
+import { type FileSource } from '../../../platform/lib/formats/csv/csv-file.ts'
+import { Problem } from '../../../platform/lib/problem.ts'
+import { fileKeyIdOf, type Impor } from './impor-store.ts'
 
 export interface ImporDeps {
   db: Database
@@ -17,4 +21,11 @@ export interface ImporDeps {
 /** Shared by the steps of an import: each `act` is one transaction of the officer who imports. */
 export interface ImporRun extends ImporDeps {
   act<T>(fn: (act: Act) => Promise<T>): Promise<T>
+}
+
+/** The stored file of an import. Problem berkas.dimusnahkan. */
+export async function openKept({ files, act }: ImporRun, impor: Impor): Promise<FileSource> {
+  const key = await act((own) => findFileKey(own, fileKeyIdOf(impor)))
+  if (!key) throw new Problem('berkas.dimusnahkan')
+  return files.read(impor.impor_id, key)
 }

@@ -9,7 +9,7 @@ import { isWordColumn } from '../read/values/word-columns.ts'
 import { choicesOf } from '../read/values/words.ts'
 import { wordField } from './apply-answers.ts'
 import { type Asking, type Doubt, placeBeside } from './doubt.ts'
-import { lacksVillage } from './propose-susunan.ts'
+import { lacksVillage } from './fill-village.ts'
 
 /** More would not fit on a page; after these are answered, the next ones are asked. */
 const MOST_ASKED = 40

@@ -12,8 +12,7 @@ import {
   NO_HEADINGS,
   pickHeads,
 } from '../read/layout/said-heads.ts'
-import { openKept } from '../run-impor.ts'
-import type { ImporRun } from '../store/impor-run.ts'
+import { type ImporRun, openKept } from '../store/impor-run.ts'
 import type { Impor } from '../store/impor-store.ts'
 import { mayReread } from './arrange-impor.ts'
 import { knownFinder } from './keep-mapping.ts'

@@ -6,7 +6,8 @@ import { type NamedPlace, villageFinder } from '../../../core/wilayah/village-by
 import { listNamedPlaces } from '../read/layout/titles.ts'
 import type { Asking } from './doubt.ts'
 import { listNamedAid } from './fill-program.ts'
-import { lacksVillage } from './propose-susunan.ts'
+import { hasPlace } from '../read/layout/susunan.ts'
+import { type Waiting } from '../account/survey-file.ts'
 
 /** The one village of the office that each sheet's letterhead or every address names, where the reader has found none. */
 export function fillVillage(asking: Asking): TableAnswers {
@@ -58,4 +59,9 @@ export function leadingFinder({ wilayah, kode_wilayah }: Asking): (place: NamedP
     }
     return ''
   }
+}
+
+/** Neither a column nor a title says where the people live, as in the export of OpenSID. */
+export function lacksVillage({ susunan, account }: Pick<Waiting, 'susunan' | 'account'>): boolean {
+  return susunan.kode_desa === '' && !hasPlace(susunan.kolom) && account.villages.length === 0
 }

@@ -11,7 +11,7 @@ import { hasHomes, MOVES } from '../read/layout/susunan.ts'
 import { areHeadsOn } from '../read/list-steps.ts'
 import type { Asking } from './doubt.ts'
 import { PLAIN } from '../list-kinds.ts'
-import { lacksVillage } from './propose-susunan.ts'
+import { lacksVillage } from './fill-village.ts'
 
 const NEEDED = ['no_kk', 'tanggal_lahir', 'jenis_kelamin'] as const
 /** Many lists have none of these, so they are named only where an unread column may hold them. */

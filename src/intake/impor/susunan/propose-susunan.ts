@@ -10,7 +10,7 @@ import { isGone } from '../read/layout/titles.ts'
 import { surveyFile, type Waiting } from '../account/survey-file.ts'
 import { type Layout, layOut } from '../read/layout/lay-out.ts'
 import { assumeHead, formatHeads } from '../read/layout/said-heads.ts'
-import { hasPlace, type Susunan } from '../read/layout/susunan.ts'
+import { type Susunan } from '../read/layout/susunan.ts'
 import { withDaysOfDeath } from './guess-days.ts'
 import { guessSusunan, type Sender } from './guess-susunan.ts'
 import type { Confirmed } from './susunan-store.ts'
@@ -102,9 +102,4 @@ function withImplied({ said = {}, tujuan }: Proposing): Said {
     ...(jawaban[GUARD.setAside] && { [DAFTAR]: PLAIN[tujuan] }),
   }
   return { ...said, ...(jenis && { jenis }), jawaban: { ...implied, ...withUnreadSettled(jawaban) } }
-}
-
-/** Neither a column nor a title says where the people live, as in the export of OpenSID. */
-export function lacksVillage({ susunan, account }: Pick<Waiting, 'susunan' | 'account'>): boolean {
-  return susunan.kode_desa === '' && !hasPlace(susunan.kolom) && account.villages.length === 0
 }
