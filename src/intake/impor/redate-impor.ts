@@ -7,16 +7,8 @@ import { Problem } from '../../platform/lib/problem.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import { NO_SOURCE, takeFile } from './lead-impor.ts'
 import { type ImporRun, openKept } from './store/impor-run.ts'
-import { type Impor, lockImpor, markTakenBack } from './store/impor-store.ts'
+import { type Impor, lockImpor, markTakenBack, mayRedate } from './store/impor-store.ts'
 import { saveDraft } from './susunan/keep-draft.ts'
-
-/** The sheet's field for the day of a file's data. */
-export const DATA_DAY = 'data_per'
-
-/** Only a file that has stored nothing can get another day. */
-export function mayRedate({ tujuan, tahap }: Pick<Impor, 'tujuan' | 'tahap'>): boolean {
-  return tujuan !== 'usulan' && (tahap === 'disusun' || tahap === 'ditinjau')
-}
 
 /**
  * An import keeps its day, so it is withdrawn, and its file begins again with the `typed` day and these answers. Null for a text

@@ -16,7 +16,18 @@ import type { RelationCodes } from '../../core/penduduk/cells/code-tables.ts'
 import { withoutQuotes } from './check/guard.ts'
 import type { FileKeys } from './check/file-keys.ts'
 import { type ImporDeps, type ImporRun, openKept } from './store/impor-run.ts'
-import { beginImpor, getImpor, type Impor, isListOfGone, lockImpor, markChecked, markDone, markRefused, markStuck, noteRead } from './store/impor-store.ts'
+import {
+  beginImpor,
+  getImpor,
+  type Impor,
+  isListOfGone,
+  lockImpor,
+  markChecked,
+  markDone,
+  markRefused,
+  markStuck,
+  noteRead,
+} from './store/impor-store.ts'
 import type { CheckCounts, Tujuan } from './check/check-types.ts'
 import { enqueueRecipients } from './register/list-recipients.ts'
 import { openRegisterAnomali, recheckAll } from './register/register-anomali.ts'

@@ -126,7 +126,8 @@ interface Described extends Record<'who' | 'before' | 'after' | 'effect', string
 /** An event's id or a name finds also what waits in a group. A file's id finds those whom it lacks. */
 function searchSql(find: string): RawBuilder<unknown> {
   if (find === '') return IS_ALONE
-  if (Value.Check(Uuid, find)) return sql`(b.beda_id = ${find} or b.impor_id = ${find} and b.hal = 'absen')`
+  const isId: boolean = Value.Check(Uuid, find)
+  if (isId) return sql`(b.beda_id = ${find} or b.impor_id = ${find} and b.hal = 'absen')`
   return sql`strpos(i.nama_norm, ${normalizeNama(find).norm}) > 0`
 }
 

@@ -70,8 +70,7 @@ export interface CheckSummary extends CheckCounts {
 
 /** The result of checking a whole file: a refusal, or the codes of each record and what the second pass needs. */
 export type FileCheck =
-  | { penolakan: Refusal }
-  | { penolakan: null; keys: FileKeys; records: ReadRecords; account: Account }
+  { penolakan: Refusal } | { penolakan: null; keys: FileKeys; records: ReadRecords; account: Account }
 
 /**
  * First pass over a file: checks each record alone, then applies the rules that need the whole file and the register.

@@ -13,15 +13,7 @@ export const WORK = [...APPLIED, 'pindah', 'hidup', 'sendiri', 'diganti'] as con
  * No page of the file shows those two.
  */
 export type Hal =
-  | (typeof WORK)[number]
-  | 'baru'
-  | 'mungkin'
-  | 'ragu'
-  | 'lengkap'
-  | 'bantuan'
-  | 'anak'
-  | 'tetap'
-  | 'absen'
+  (typeof WORK)[number] | 'baru' | 'mungkin' | 'ragu' | 'lengkap' | 'bantuan' | 'anak' | 'tetap' | 'absen'
 
 export interface Values extends Partial<IndividuFakta>, Partial<Dwelling> {
   no_kk?: string | null

@@ -5,13 +5,7 @@ import type { Impor } from '../store/impor-store.ts'
 
 /** What an import did about a record that was stored before, or leaves to an officer; see `tellRalat`. */
 export type Hal =
-  | 'diperbaiki'
-  | 'tetap'
-  | 'bantuan'
-  | 'dikeluarkan'
-  | 'pergi'
-  | 'bukan_orang'
-  | 'tak_disimpan'
+  'diperbaiki' | 'tetap' | 'bantuan' | 'dikeluarkan' | 'pergi' | 'bukan_orang' | 'tak_disimpan'
 
 export interface Ralat {
   baris: number

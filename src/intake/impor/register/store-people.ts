@@ -46,7 +46,7 @@ export async function storePeople(
   const turns = new Turns()
   let waiting = 0
   // a record that repeats somebody finds them among those who were just stored
-  for (let rest = due; rest.length > 0; ) {
+  for (let rest = due; rest.length > 0;) {
     const matches = await matchPeople(act, rest, context)
     const later = findRepeated(rest, matches)
     const first = rest.filter((row) => !later.has(row))

@@ -117,6 +117,17 @@ export function isChecked({ tahap }: Pick<Impor, 'tahap'>): boolean {
   return !['disusun', 'diperiksa', 'ditolak'].includes(tahap)
 }
 
+/** An erasure leaves only the rows as they were read. */
+export function mayReread(impor: Impor): boolean {
+  const hasEnded = ['ditinjau', 'selesai', 'ditolak', 'ditarik'].includes(impor.tahap)
+  return hasEnded && impor.susunan !== null && impor.dihapus_pada === null && impor.mengganti_id === null
+}
+
+/** Only a file that has stored nothing can get another day. */
+export function mayRedate({ tujuan, tahap }: Pick<Impor, 'tujuan' | 'tahap'>): boolean {
+  return tujuan !== 'usulan' && (tahap === 'disusun' || tahap === 'ditinjau')
+}
+
 /** Starts an import, or finds the one that this officer started with the same file. */
 export async function beginImpor(act: Act, baru: NewImpor): Promise<Impor> {
   const { rows } = await sql<Impor>`select * from impor

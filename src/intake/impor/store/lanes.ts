@@ -77,7 +77,7 @@ export function splitTaken<Row>(
   const keys = rows.map(keysOf)
   const held = new Set(keys.flatMap((own) => own.filter(isTaken)))
   const holds = (at: number) => held.size > 0 && (keys[at] ?? []).some((key) => held.has(key))
-  for (let before = -1; held.size > before; ) {
+  for (let before = -1; held.size > before;) {
     before = held.size
     for (const [at, own] of keys.entries()) if (holds(at)) for (const key of own) held.add(key)
   }

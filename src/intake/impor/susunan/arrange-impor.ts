@@ -3,28 +3,23 @@ import type { Actor } from '../../../platform/db/transaction.ts'
 import { isOpenQuestion } from '../../../platform/lib/formats/table/table-question.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { readChunks } from '../../../platform/lib/formats/csv/csv-file.ts'
-import { listDoorLayouts } from '../../../core/table/office-layout.ts'
 import { scopeOf } from '../../../core/wilayah/scope.ts'
 import { wrongField } from '../../../core/table/read-table.ts'
 import { CHECK } from '../../../core/table/checks/row-checks.ts'
-import type { Account } from '../account/account.ts'
-import { findAccount } from '../account/account-store.ts'
-import { surveyFile, type Waiting, withUnread } from '../account/survey-file.ts'
+import type { Waiting } from '../account/survey-file.ts'
 import { isMiscounted } from '../check/check-count.ts'
 import { enqueueImpor } from '../impor-jobs.ts'
 import { type ImporRun, openKept } from '../store/impor-run.ts'
-import { type Impor, lockImpor, markTakenBack, isChecked } from '../store/impor-store.ts'
+import { type Impor, lockImpor, markTakenBack } from '../store/impor-store.ts'
 import { startImpor } from '../run-impor.ts'
 import { isReadable } from '../../../core/table/vocabulary/column-names.ts'
-import { type Layout, layOut } from '../read/layout/lay-out.ts'
-import { recordOpening } from '../result-store.ts'
-import { guessSusunan } from './guess-susunan.ts'
-import { type Confirmed, saveSusunan } from './susunan-store.ts'
+import type { Layout } from '../read/layout/lay-out.ts'
+import { saveSusunan } from './susunan-store.ts'
 import { keepSusunan } from './keep-mapping.ts'
 import { isUnconfirmed, releaseFile } from '../store/held-files.ts'
 import { isSameReading } from './same-reading.ts'
 import { wilayahOf } from '../../../core/wilayah/own-office.ts'
-import { type Susunan, withCards } from '../read/layout/susunan.ts'
+import type { Susunan } from '../read/layout/susunan.ts'
 import { findClashes } from '../read/layout/twin-columns.ts'
 import { toAsking } from './doubt.ts'
 import { withoutUntouched } from './fill-sheet.ts'
@@ -33,44 +28,6 @@ import { offerRanges } from './offer-ranges.ts'
 import { listSheetFields } from './sheet-fields.ts'
 import { listUntouchedColumns } from './untouched-columns.ts'
 import { lacksVillage } from './fill-village.ts'
-
-type Change = (proposed: Confirmed, layout: Layout) => Confirmed
-
-/**
- * Reads a file as it was proposed or confirmed, or as `change` makes of that. Problem impor.tidak_ada.
- */
-export async function openWaiting(run: ImporRun, impor: Impor, change?: Change): Promise<Waiting> {
-  if (impor.tahap !== 'disusun' && !mayReread(impor)) throw new Problem('impor.tidak_ada')
-  return readKept(run, impor, change)
-}
-
-/** The same at any stage. `checked`: what its check has just found. */
-export async function readKept(
-  run: ImporRun,
-  impor: Impor,
-  change: Change = (same) => same,
-  checked?: Account,
-): Promise<Waiting> {
-  if (isChecked(impor)) await run.act((act) => recordOpening(act, impor))
-  const layout = await layOut(await openKept(run, impor), impor.susunan)
-  const reading = { ...impor, wilayah: run.wilayah }
-  const layouts = await run.act((act) => listDoorLayouts(act, impor.tujuan, impor))
-  const guess = guessSusunan(layout, { ...reading, layouts })
-  if (!guess) throw new Problem('impor.tidak_ada')
-  // an earlier version has counted the columns of one sheet only
-  const susunan = impor.susunan?.lembar ? withCards(impor.susunan, layout) : guess.susunan
-  const proposed = { susunan, kamus: impor.kamus }
-  const confirmed = change(proposed, layout)
-  const survey = await surveyFile({ ...confirmed, layout, guess, proposed }, reading)
-  const whole = survey.account.isWhole ? null : (checked ?? (await run.act((act) => findAccount(act, impor))))
-  if (!whole) return survey
-  if (impor.tahap !== 'disusun') return withUnread(survey, whole)
-  // the check's doubts were about the columns that it read; it stops again if others give new ones
-  const isSame = confirmed.kamus === impor.kamus && confirmed.susunan.kolom.join() === susunan.kolom.join()
-  const { doubts, held, deaths } = survey.account
-  const account = isSame ? whole : { ...whole, doubts, checked: survey.account.checked, held, deaths }
-  return withUnread({ ...survey, leftOut: account.leftOut ?? survey.leftOut, account }, whole)
-}
 
 /**
  * The officer confirms how a waiting file is read; then its check begins. The same names are the same columns from now
@@ -118,12 +75,6 @@ export async function arrangeImpor(run: ImporRun, actor: Actor, sent: Impor, sai
     await recordAudit(act, { jenis: 'impor.arrange', kode_kabkota, subject_id: null, isi })
   })
   return impor
-}
-
-/** An erasure leaves only the rows as they were read. */
-export function mayReread(impor: Impor): boolean {
-  const hasEnded = ['ditinjau', 'selesai', 'ditolak', 'ditarik'].includes(impor.tahap)
-  return hasEnded && impor.susunan !== null && impor.dihapus_pada === null && impor.mengganti_id === null
 }
 
 /** Another reading is another import, so nobody approves what they have not seen. One that has stored nothing is withdrawn. */

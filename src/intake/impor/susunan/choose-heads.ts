@@ -13,8 +13,7 @@ import {
   pickHeads,
 } from '../read/layout/said-heads.ts'
 import { type ImporRun, openKept } from '../store/impor-run.ts'
-import type { Impor } from '../store/impor-store.ts'
-import { mayReread } from './arrange-impor.ts'
+import { type Impor, mayReread } from '../store/impor-store.ts'
 import { knownFinder } from './keep-mapping.ts'
 import { proposeSusunan } from './propose-susunan.ts'
 

@@ -6,8 +6,10 @@ import { formatTanggal } from '../../../core/periode/calendar.ts'
 import type { Waiting } from '../account/survey-file.ts'
 import { listsGone } from '../read/doubt-rows.ts'
 import { titleOf } from '../read/layout/sheet-rows.ts'
-import { DATA_DAY, mayRedate } from '../redate-impor.ts'
-import type { Impor } from '../store/impor-store.ts'
+import { type Impor, mayRedate } from '../store/impor-store.ts'
+
+/** The sheet's field for the day of a file's data. */
+export const DATA_DAY = 'data_per'
 
 /** Last year's list is still the newest in the first months of a year. */
 const FRESH_MONTHS = 3

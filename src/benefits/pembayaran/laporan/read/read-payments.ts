@@ -54,12 +54,9 @@ export async function readPayments(
   reading: Reading<Column>,
   speaker: ReportSender,
 ): Promise<ReadPayments> {
-  const unitOf = (name: Column): string | undefined =>
-    findPeriodUnit(reading.columns.find(({ sebagai }) => sebagai === name)?.judul ?? '')
-  const units = { periode: unitOf('periode') ?? '', tahap: unitOf('tahap') ?? 'Tahap' }
   const known: RowContext = {
     ...speaker,
-    units,
+    units: findUnits(reading),
     today: dateOf(now),
     month: periodeOf(now),
     periods: new Map(),
@@ -120,6 +117,12 @@ const KINDS = {
   jumlah: 'number',
   jatuh_tempo: 'date',
 } as const
+
+function findUnits({ columns }: Reading<Column>): RowContext['units'] {
+  const unitOf = (name: Column): string | undefined =>
+    findPeriodUnit(columns.find(({ sebagai }) => sebagai === name)?.judul ?? '')
+  return { periode: unitOf('periode') ?? '', tahap: unitOf('tahap') ?? 'Tahap' }
+}
 
 function hasAccount(cells: Record<Column, string>, known: RowContext): boolean {
   return Boolean(known.byAccount) && isTransferRow(cells, known) && readAccount(cells.nomor_rekening) !== ''
