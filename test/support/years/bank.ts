@@ -30,7 +30,9 @@ const COLUMNS = [
   'keterangan',
 ] as const
 
-const CORRECTION = { bacaan: { 'semua.ralat': 'ya' } }
+const CORRECTION = { 'semua.ralat': 'ya' }
+/** The head is asked about an odd remark, and lets its row count. */
+const KEEP_ROWS = { 'periksa.isi': 'lewati' }
 
 /** A finding that must stand from a day on. */
 interface Planted extends Pick<Row, 'kode_kabkota' | 'nama' | 'periode'> {
@@ -151,7 +153,7 @@ export class Bank {
     const berkas_pembayaran = await this.#office.regency.setara.berkas.put(Buffer.from(table), 'expires')
     await this.#office.post(officersOf(kode).head, 'pembayaran/recordPembayaran', {
       berkas_pembayaran,
-      ...answers,
+      bacaan: { ...KEEP_ROWS, ...answers },
     })
   }
 
