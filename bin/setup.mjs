@@ -37,15 +37,15 @@ export const root = dirname(dirname(fileURLToPath(import.meta.url)))
 /** Installed by npm, which has brought the packages too. Nothing is written into such a folder. */
 const IS_PACKAGE = root.split(sep).includes('node_modules')
 const CACHE = join(process.env.XDG_CACHE_HOME ?? join(homedir(), '.cache'), 'setara')
-export const HAS_NEW_NODE = Number(process.versions.node.split('.')[0]) >= 24
+export const HAS_NEW_NODE = Number(process.versions.node.split('.')[0]) >= 26
 
 /**
- * Node 24 and PostgreSQL 18 from conda-forge, for machines that lack one of them. All clones on a machine share them.
+ * Node 26 and PostgreSQL 18 from conda-forge, for machines that lack one of them. All clones on a machine share them.
  * Root keeps them where other users can run them, because neither PostgreSQL nor a service runs as root.
  */
 const SHARED = '/var/lib/setara/alat'
 const TOOLS = process.getuid?.() === 0 ? SHARED : join(CACHE, 'alat')
-const WANTED = ['nodejs=24', 'postgresql=18']
+const WANTED = ['nodejs=26', 'postgresql=18']
 const NAME = WANTED.join('-').replaceAll('=', '')
 const READY = join(TOOLS, NAME)
 /** The last is where micromamba's install script puts it, which only a new terminal has on its search path. */
@@ -93,7 +93,7 @@ export function install(output = process.stdout) {
 }
 
 /**
- * Path of Node 24 or newer: the running one, if PostgreSQL is on this machine too or DATABASE_URL names a server;
+ * Path of Node 26 or newer: the running one, if PostgreSQL is on this machine too or DATABASE_URL names a server;
  * otherwise the one that comes with PostgreSQL from conda-forge, which is installed the first time. Unless
  * `needsPostgres`, a machine without it may go on: a command that opens a register then says what is missing.
  */
@@ -119,7 +119,7 @@ export function findTools() {
 }
 
 function stopForMissing(missing) {
-  const names = [missing.node && 'Node 24', missing.postgres && `PostgreSQL ${OLDEST}+`].filter(Boolean)
+  const names = [missing.node && 'Node 26', missing.postgres && `PostgreSQL ${OLDEST}+`].filter(Boolean)
   return stop(
     `Setara memerlukan ${names.join(' dan ')}. Belum ada yang dipasang. Jalankan perintah di bawah, lalu ulangi.`,
     [

@@ -58,7 +58,7 @@ function resolvePackage(specifier, context, nextResolve) {
 
 function transform(sourcefile, text) {
   const loader = sourcefile.endsWith('.tsx') ? 'tsx' : 'ts'
-  const options = { loader, format: 'esm', target: 'node24', sourcemap, sourcefile }
+  const options = { loader, format: 'esm', target: 'node26', sourcemap, sourcefile }
   return transformSync(text, { ...options, jsx: 'automatic', jsxImportSource: 'preact' }).code
 }
 

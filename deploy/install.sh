@@ -8,8 +8,8 @@ export npm_config_update_notifier=false
 DATA=/var/lib/setara/register
 LINK=/opt/setara
 # The same folder and packages as in bin/setup.mjs, so that the program finds them.
-TOOLS=/var/lib/setara/alat/nodejs24-postgresql18
-WANTED='nodejs=24 postgresql=18'
+TOOLS=/var/lib/setara/alat/nodejs26-postgresql18
+WANTED='nodejs=26 postgresql=18'
 UNIT=/etc/systemd/system/setara.service
 CADDYFILE=/etc/caddy/Caddyfile
 MARK='# Written by deploy/install.sh of Setara.'
@@ -110,7 +110,7 @@ is_set_up() {
 
 confirm_plan() {
   echo 'Yang akan diubah di mesin ini:'
-  echo "- Paket rclone dan beberapa alat kecil, lewat apt. Node 24 dan PostgreSQL 18 dari conda-forge, di ${TOOLS%/*}."
+  echo "- Paket rclone dan beberapa alat kecil, lewat apt. Node 26 dan PostgreSQL 18 dari conda-forge, di ${TOOLS%/*}."
   if [ -L "$LINK" ]; then
     echo '- Setara diperbarui bila versi ini lebih baru, sesudah sebuah cadangan.'
   else
@@ -149,7 +149,7 @@ install_packages() {
 install_tools() {
   PATH=$TOOLS/bin:$PATH
   [ ! -x "$TOOLS/bin/node" ] || return 0
-  step 'Node 24 dan PostgreSQL 18 (beberapa menit)'
+  step 'Node 26 dan PostgreSQL 18 (beberapa menit)'
   mamba=micromamba
   if ! has micromamba; then
     platform=linux-$(uname -m | sed 's/x86_64/64/')

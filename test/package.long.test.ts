@@ -476,7 +476,7 @@ function runBare(argv: readonly string[], platform = process.platform) {
 test('a machine that lacks Node and PostgreSQL is told so in two languages, and --help works on it', () => {
   const { status, stderr } = runBare(['mulai'])
   assert.equal(status, 1)
-  assert.match(stderr, /memerlukan Node 24 dan PostgreSQL 15\+[^]*needs Node 24 and PostgreSQL 15\+/)
+  assert.match(stderr, /memerlukan Node 26 dan PostgreSQL 15\+[^]*needs Node 26 and PostgreSQL 15\+/)
   assert.ok(stderr.includes(adviseInstall({ node: true, postgres: true }, { isAdmin: false })))
   assert.doesNotMatch(stderr, /sudo|apt |dnf |WSL/, 'this user has no root')
   assert.match(runBare(['mulai'], 'win32').stderr, /Pakai WSL[^]*Use WSL[^]*^ {2}wsl --install$/m)

@@ -22,7 +22,7 @@ jobs:
     runs-on: ubuntu-latest
     # .ci/install and the tests take PostgreSQL, Chromium and other programs from Debian. One test mounts a small disk.
     container:
-      image: node:24-bookworm
+      image: node:26-bookworm
       options: --init --shm-size=1g --cap-add SYS_ADMIN --security-opt apparmor=unconfined
     timeout-minutes: 60
     strategy:
@@ -55,7 +55,7 @@ jobs:
     if: github.event_name == 'schedule'
     runs-on: ubuntu-latest
     container:
-      image: node:24-bookworm
+      image: node:26-bookworm
       options: --init --shm-size=1g --cap-add SYS_ADMIN --security-opt apparmor=unconfined
     timeout-minutes: 300
     strategy:

@@ -1,5 +1,5 @@
 // @ts-check
-// Plain JavaScript, because the launcher prints help before it has found Node 24.
+// Plain JavaScript, because the launcher prints help before it has found Node 26.
 import { existsSync, realpathSync } from 'node:fs'
 import { basename, delimiter, join, sep } from 'node:path'
 import { fileURLToPath } from 'node:url'

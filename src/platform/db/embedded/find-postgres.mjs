@@ -1,4 +1,4 @@
-// Plain JavaScript, because bin/setup.mjs needs it before Node 24 is there.
+// Plain JavaScript, because bin/setup.mjs needs it before Node 26 is there.
 import { spawnSync } from 'node:child_process'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'

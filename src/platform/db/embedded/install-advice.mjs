@@ -1,11 +1,11 @@
-// Plain JavaScript, because bin/setup.mjs needs it before Node 24 is there.
+// Plain JavaScript, because bin/setup.mjs needs it before Node 26 is there.
 import { existsSync, readFileSync } from 'node:fs'
 
 const IS_ROOT = process.getuid?.() === 0
 const SUDO = IS_ROOT ? '' : 'sudo '
 
-/** Neither Debian nor Ubuntu has Node 24 among its own packages. */
-const NODESOURCE = `curl -fsSL https://deb.nodesource.com/setup_24.x | ${SUDO}bash -`
+/** Neither Debian nor Ubuntu has Node 26 among its own packages. */
+const NODESOURCE = `curl -fsSL https://deb.nodesource.com/setup_26.x | ${SUDO}bash -`
 
 /** It needs no root. With micromamba, the next start installs Node and PostgreSQL. */
 const MICROMAMBA = 'curl -fsSL https://micro.mamba.pm/install.sh | sh'
