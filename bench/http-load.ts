@@ -71,7 +71,7 @@ function runConnection(
 
 function onAnswer(socket: Socket, done: (status: number) => void): void {
   let seen = Buffer.alloc(0)
-  socket.on('data', (chunk) => {
+  socket.on('data', (chunk: Buffer<ArrayBuffer>) => {
     seen = seen.length === 0 ? chunk : Buffer.concat([seen, chunk])
     const end = seen.indexOf('\r\n\r\n')
     if (end < 0) return

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { renderPdf } from '../src/platform/lib/formats/render-pdf.ts'
 import { root } from './support/cluster.ts'
 import { readText } from './support/files/pdf-text.ts'
@@ -113,14 +113,14 @@ function print(...texts: string[]): string {
   return readText(renderPdf(template, { isi: JSON.stringify(texts) })).join()
 }
 
-test('no text stops a print, or spoils the name beside it', () => {
+test('no text stops a print, or spoils the name beside it', async () => {
   const blocks = fc.integer({ min: 0, max: 0x2fff }).map((code) => String.fromCodePoint(code))
   const text = fc.oneof(
     fc.string({ unit: 'binary' }),
     fc.string({ unit: 'grapheme' }),
     fc.string({ unit: blocks }),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(text, { minLength: 20 }), (texts) =>
       assert.match(print('Nguyễn', ...texts), /^Nguyễn/),
     ),

@@ -229,7 +229,7 @@ for (const [algorithm, cara_tanda, meta] of [
         ? generateKeyPairSync('rsa', { modulusLength: 2048 })
         : generateKeyPairSync(algorithm)
     const kode_mitra = `bank-${cara_tanda}`
-    const kunci_publik = publicKey.export({ type: 'spki', format: 'pem' }).toString()
+    const kunci_publik = publicKey.export({ type: 'spki', format: 'pem' })
     const key = await createMitra(regency, { kode_mitra, cara_tanda, kunci_publik })
     const now = new Date(Number(/created="(\d+)"/.exec(field)?.[1]) * 1000)
     t.mock.timers.enable({ apis: ['Date'], now })

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import pg from 'pg'
 import type { Actor } from '../../src/platform/db/transaction.ts'
 import { Problem } from '../../src/platform/lib/problem.ts'
@@ -88,7 +88,7 @@ export async function createArena(testDb: TestDatabase): Promise<Arena> {
 /** For any moves in any order, the invariants are true after each move. */
 export function propertyOn(arena: Arena, kinds: readonly Move['kind'][]) {
   const { regency } = arena
-  return fc.asyncProperty(runs(kinds), async ({ cases, clock, moves }) => {
+  return fc.property(runs(kinds), async ({ cases, clock, moves }) => {
     // A batch belongs to the regency, so it would include cases of an earlier run.
     await regency.testDb.owner.query('truncate perkara, pengesahan cascade')
     await regency.testDb.setJam(WINDOW_OPEN)

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { isPerturbed } from '../../src/core/disclosure/share.ts'
 import { addUp } from '../../src/measures/indikator/add-up.ts'
 import { SIDES, sumMonth, withTotals } from '../../src/measures/indikator/exact.ts'
@@ -116,9 +116,9 @@ function countsOf(all: readonly Counts[]): Map<string, Record<string, number>> {
   )
 }
 
-test('every share of every figure is one number or a limit from a base of 50, and within its margin of the truth', () => {
+test('every share of every figure is one number or a limit from a base of 50, and within its margin of the truth', async () => {
   const seen = new Set<string>()
-  fc.assert(
+  await fc.assert(
     fc.property(quarters, (all) => {
       const [rows, truth] = [publish(all), countTruth(all)]
       assertTrue(rows, truth)
@@ -146,8 +146,8 @@ test('every share of every figure is one number or a limit from a base of 50, an
   )
 })
 
-test('a month of the last release is within two points or a true range, once it is corrected from its published numbers alone', () => {
-  fc.assert(
+test('a month of the last release is within two points or a true range, once it is corrected from its published numbers alone', async () => {
+  await fc.assert(
     fc.property(quarters, (all) => {
       const rows = all.flatMap((counts) => {
         const stored = publishEarlier(counts)
@@ -225,9 +225,9 @@ function assertFunnel(own: readonly Nilai[], kode_wilayah: string, truth: Truth)
   return behind ? [...told, 'behind'] : told
 }
 
-test("what the month's page says beside its shares is true too: counts, changes, and where a group stops", () => {
+test("what the month's page says beside its shares is true too: counts, changes, and where a group stops", async () => {
   const seen = new Set<string>()
-  fc.assert(
+  await fc.assert(
     fc.property(quarters, (all) => {
       const truth = countTruth(all)
       for (const [place, own] of Map.groupBy(publish(all).map(nilaiOf), (one) => one.kode_wilayah)) {

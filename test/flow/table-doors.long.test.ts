@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { after, beforeEach, test } from 'node:test'
 import ExcelJS from 'exceljs'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { readButir, getJawaban } from '../../src/benefits/jawaban/jawaban-store.ts'
 import { findReceives } from '../../src/core/kepesertaan/receives.ts'
 import { listOpen } from '../support/files/berkas.ts'
@@ -199,25 +199,21 @@ test('columns that are renamed or added at random never stop anybody in silence'
   )
   const column = fc.record({ heading, cells: fc.tuple(cell, cell, cell) })
   const renamed = fc.tuple(fc.option(heading), fc.option(heading, { freq: 2 }))
-  const property = fc.asyncProperty(
-    fc.array(column, { maxLength: 3 }),
-    renamed,
-    async (added, [status, nama]) => {
-      const head = ['NIK', nama ?? 'Nama', status ?? 'Status', ...added.map((one) => one.heading)]
-      const file = csv(
-        head,
-        ...HEADS.map((one, n) => [one.nik, one.nama, 'Aktif', ...added.map(({ cells }) => cells[n] ?? '')]),
+  const property = fc.property(fc.array(column, { maxLength: 3 }), renamed, async (added, [status, nama]) => {
+    const head = ['NIK', nama ?? 'Nama', status ?? 'Status', ...added.map((one) => one.heading)]
+    const file = csv(
+      head,
+      ...HEADS.map((one, n) => [one.nik, one.nama, 'Aktif', ...added.map(({ cells }) => cells[n] ?? '')]),
+    )
+    const { id, status: code, body } = await callAnswer(file)
+    if (code !== 200)
+      return assert.ok(
+        body.pertanyaan.some(({ bawaan }: TableQuestion) => bawaan === null),
+        String(file),
       )
-      const { id, status: code, body } = await callAnswer(file)
-      if (code !== 200)
-        return assert.ok(
-          body.pertanyaan.some(({ bawaan }: TableQuestion) => bawaan === null),
-          String(file),
-        )
-      const { berhenti, hilang } = (await countsOf(id)) ?? {}
-      assert.deepEqual([berhenti, hilang], [undefined, undefined], String(file))
-    },
-  )
+    const { berhenti, hilang } = (await countsOf(id)) ?? {}
+    assert.deepEqual([berhenti, hilang], [undefined, undefined], String(file))
+  })
   await fc.assert(property, { seed: 52, numRuns: 60 })
 })
 

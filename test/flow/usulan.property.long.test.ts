@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { constraint } from '../guards/guard.ts'
 import { createTestDatabase } from '../support/database.ts'
 import { createArena, propertyOn } from './play.ts'
@@ -29,7 +29,9 @@ for (const [name, key, reason] of [
     const arena = await createArena(testDb)
     for (const text of (await constraint(testDb, 'peristiwa', key)).remove) await testDb.owner.query(text)
     const kinds = ['onward', 'clock', 'attack'] as const
-    const found = await fc.check(propertyOn(arena, kinds), { seed: 1, numRuns: 30, endOnFailure: true })
-    assert.ok(found.failed && found.errorInstance, 'the property holds without the guard: it does not see it')
-    assert.match(String(found.errorInstance), reason)
+    await assert.rejects(
+      fc.assert(propertyOn(arena, kinds), { seed: 1, numRuns: 30, endOnFailure: true }),
+      (error: Error) => reason.test(String(error.cause)),
+      'the property holds without the guard: it does not see it',
+    )
   })

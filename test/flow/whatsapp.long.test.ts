@@ -693,7 +693,7 @@ for (const [refusal, isMended] of [
     const file: Parameters<typeof files.set>[1] = { bytes: OGG, refusal }
     const note = await sendNote(`62813000${count + 1000}`, 'video', file)
     lookups = 0
-    for (let age_min = 0; age_min < 60; ) age_min += (await runQueued(age_min)) ?? assert.fail()
+    for (let age_min = 0; age_min < 60;) age_min += (await runQueued(age_min)) ?? assert.fail()
     assert.deepEqual([lookups, sent.length], [3, 2])
     assert.match(JSON.stringify(sent[1]), /tidak berhasil kami ambil/)
     assert.match(await note.read(), /Masih dicoba/)

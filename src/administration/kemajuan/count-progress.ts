@@ -20,7 +20,7 @@ interface Row extends Station {
  * transaction of its own, which reads only its open cases, through the index of the queues.
  */
 export async function countProgress(deps: ActDeps, sistem: Actor): Promise<void> {
-  for (let after = ''; ; ) {
+  for (let after = ''; ;) {
     const kode = await runAct(deps, sistem, (act) => findNextRegency(act, after))
     if (kode === null) return
     await runAct(deps, { ...sistem, kabkota: kode }, (act) => countRegency(act, kode))

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {
   answer,
   confirm,
@@ -83,7 +83,7 @@ test('property: whatever officers try, nobody leaves without notice, 14 days, a 
     fc.constantFrom(0, 0, 1, 5),
   )
   await fc.assert(
-    fc.asyncProperty(fc.array(anyTry, { minLength: 25, maxLength: 25 }), async (tries) => {
+    fc.property(fc.array(anyTry, { minLength: 25, maxLength: 25 }), async (tries) => {
       for (const one of tries) await attempt(one)
       const { rows } = await testDb.owner.query<{ terlindungi: boolean }>(LOST)
       assert.ok(rows.every(({ terlindungi }) => terlindungi))

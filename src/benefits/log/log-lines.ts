@@ -46,7 +46,7 @@ async function readLeaves(act: Act, list: ListKey): Promise<Buffer[]> {
   )
   const leaves: Buffer[] = []
   let village: LineRow[] = []
-  for (let hasMore = true; hasMore; ) {
+  for (let hasMore = true; hasMore;) {
     const { rows } = await sql<LineRow>`fetch ${sql.lit(PAGE)} from baris`.execute(act.tx)
     for (const line of rows) {
       if (village[0] && village[0].kode_desa !== line.kode_desa) {

@@ -55,7 +55,7 @@ export async function logHistory(
   const leaves: Buffer[] = []
   for (const [kode_kabkota, own] of Map.groupBy(entries, (entry) => entry.kode_kabkota)) {
     const logAll = async (tabel: Guarded, where: RawBuilder<unknown>): Promise<void> => {
-      for (let from: string | null = FIRST_ID; from !== null; ) {
+      for (let from: string | null = FIRST_ID; from !== null;) {
         const page = await logPage(act, state, tabel, from, { kode_kabkota, where })
         leaves.push(...page.leaves)
         from = page.next

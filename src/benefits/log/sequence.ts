@@ -48,7 +48,7 @@ export async function runSequencer(deps: ActDeps, sistem: Actor, settings: LogSe
   const inTurn = createInTurn(deps, sistem, settings)
   if (tahap !== 'siap') await logEarlier(tahap, inTurn)
   if (pbi !== ALL_REGENCIES) await inTurn((act, state) => signEarlierInsured(act, state).then(() => []))
-  for (let hasMore = true; hasMore; ) hasMore = await runAct(deps, sistem, (act) => addPublished(act, deps))
+  for (let hasMore = true; hasMore;) hasMore = await runAct(deps, sistem, (act) => addPublished(act, deps))
   await askWitnesses(deps, sistem, settings.witnesses)
 }
 

@@ -46,7 +46,7 @@ export function widthAt(size: number, level: number, index: number): number {
 /** The entries of a bundle. One that is cut off is left out. */
 export function readBundle(bytes: Buffer): Buffer[] {
   const entries: Buffer[] = []
-  for (let at = 0; at + 2 <= bytes.length; ) {
+  for (let at = 0; at + 2 <= bytes.length;) {
     const end = at + 2 + bytes.readUInt16BE(at)
     if (end <= bytes.length) entries.push(bytes.subarray(at + 2, end))
     at = end
@@ -96,7 +96,7 @@ async function extend(
   read: ReadTile,
 ): Promise<Tile[]> {
   const tiles: Tile[] = []
-  for (let done = 0; done < items.length; ) {
+  for (let done = 0; done < items.length;) {
     const index = Math.floor((count + done) / WIDTH)
     const had = (count + done) % WIDTH
     const before = had === 0 ? [] : [await read({ level, index, width: had })]

@@ -52,7 +52,7 @@ function leftSize(count: number): number {
 /** The subtrees beside a leaf's way to the root, the lowest first. */
 function siblingsOf(index: number, size: number): Range[] {
   const ranges: Range[] = []
-  for (let [start, end] = [0, size]; end - start > 1; ) {
+  for (let [start, end] = [0, size]; end - start > 1;) {
     const middle = start + leftSize(end - start)
     ranges.unshift(index < middle ? [middle, end] : [start, middle])
     if (index < middle) end = middle

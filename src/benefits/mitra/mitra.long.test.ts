@@ -557,7 +557,7 @@ const { publicKey, privateKey } = generateKeyPairSync('ed25519')
 const signing = {
   ...{
     alamat_balik: partner.alamat,
-    kunci_publik: publicKey.export({ type: 'spki', format: 'pem' }).toString(),
+    kunci_publik: publicKey.export({ type: 'spki', format: 'pem' }),
   },
   ...{ program_mitra: ['BPNT', 'DTKS', 'PBI'] },
 }

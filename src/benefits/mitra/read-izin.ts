@@ -94,7 +94,7 @@ function readKunciPublik(text = ''): string | null | undefined {
   try {
     const key = createPublicKey(text)
     const isKnown = key.asymmetricKeyType === 'ed25519' || key.asymmetricKeyType === 'rsa'
-    return isKnown ? key.export({ type: 'spki', format: 'pem' }).toString() : undefined
+    return isKnown ? key.export({ type: 'spki', format: 'pem' }) : undefined
   } catch {
     return undefined // the form says so
   }

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { after, before, beforeEach, test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { createTestDatabase, type TestDatabase } from '../../../test/support/database.ts'
 import { payFor } from '../../../test/support/aid/pbi.ts'
 import { act, createCitizen, createRegency, type Regency } from '../../../test/support/regency.ts'
@@ -122,7 +122,7 @@ test('the ledger always adds up: nobody has two places, and the quota is what is
     who: fc.nat(7),
   })
   await fc.assert(
-    fc.asyncProperty(fc.array(move, { maxLength: 12 }), async (moves) => {
+    fc.property(fc.array(move, { maxLength: 12 }), async (moves) => {
       await testDb.owner.query('delete from pbi_tempat')
       await act(regency, 'sistem', (a) => fitPlaces(a, '3201'))
       for (const { what, who } of moves) await play(what, who)

@@ -8,14 +8,7 @@ import { isRedirectedSql } from '../../core/kepesertaan/denied-reports.ts'
 import { openTexts } from '../../core/kepesertaan/payment-texts.ts'
 
 type Said =
-  | 'program'
-  | 'periode'
-  | 'keadaan'
-  | 'kata_pengirim'
-  | 'tanggal'
-  | 'jumlah'
-  | 'lewat'
-  | 'jatuh_tempo'
+  'program' | 'periode' | 'keadaan' | 'kata_pengirim' | 'tanggal' | 'jumlah' | 'lewat' | 'jatuh_tempo'
 
 /** What a programme said about somebody's aid. */
 export interface Payment extends Pick<PaymentRow, Said> {

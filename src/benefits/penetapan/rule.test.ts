@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { createHash } from 'node:crypto'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { determine } from '../../../test/support/month/determine.ts'
 import type { Butir, Desil } from '../../../test/support/month/facts.ts'
 import {
@@ -21,8 +21,8 @@ const told = ({ program, keluarga_id, individu_id, alasan }: Butir) =>
   [program, keluarga_id, individu_id, alasan].join()
 const sembako = (butir: readonly Butir[]) => butir.filter(({ program }) => program === 'BPNT')
 
-test('property: the order of people, cases and other data does not change the result', () => {
-  fc.assert(
+test('property: the order of people, cases and other data does not change the result', async () => {
+  await fc.assert(
     fc.property(anyPopulation(), anyCondition(), (populasi, condition) => {
       const { orang, kasus, desil, hunian, lalu } = populasi
       const turned = {
@@ -36,8 +36,8 @@ test('property: the order of people, cases and other data does not change the re
   )
 })
 
-test('property: recipients keep their place; the ranking fills free places, and none stays free while a family is waiting', () => {
-  fc.assert(
+test('property: recipients keep their place; the ranking fills free places, and none stays free while a family is waiting', async () => {
+  await fc.assert(
     fc.property(anyPopulation(), anyCondition(), (populasi, condition) => {
       const lines = sembako(determine(populasi, condition))
       const inside = lines.filter((b) => b.nomor !== null)
@@ -59,8 +59,8 @@ test('property: recipients keep their place; the ranking fills free places, and 
   )
 })
 
-test('property: one line for each person in the register and for each family in the programme, each with a text', () => {
-  fc.assert(
+test('property: one line for each person in the register and for each family in the programme, each with a text', async () => {
+  await fc.assert(
     fc.property(anyPopulation(), anyCondition(), (populasi, condition) => {
       const butir = determine(populasi, condition)
       const keys = butir.map((b) => `${b.program} ${b.program === 'DTKS' ? b.individu_id : b.keluarga_id}`)
@@ -71,9 +71,9 @@ test('property: one line for each person in the register and for each family in 
   )
 })
 
-test('property: a new desil for one family changes its own line, and at most the line of the family that swaps places with it', () => {
+test('property: a new desil for one family changes its own line, and at most the line of the family that swaps places with it', async () => {
   const desil = fc.constantFrom(null, 1, 2, 3, 4, 5, 10)
-  fc.assert(
+  await fc.assert(
     fc.property(anyPopulation(), anyCondition(), fc.nat(5), desil, (populasi, condition, n, next) => {
       const families = [...new Set(populasi.desil.map((row) => row.keluarga_id))]
       const keluarga_id = families[n % families.length] ?? ''

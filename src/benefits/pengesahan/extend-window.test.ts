@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {
   assertGuard,
   constraint,
@@ -99,9 +99,8 @@ test('for any extensions, the database opens a day exactly when the rule does', 
     lama: fc.integer({ min: 0, max: 20 }),
     kode_kabkota: fc.constantFrom(undefined, '3201', '3202'),
   })
-  for (const [at, { bulan, mulai, lama, ...one }] of fc
-    .sample(anyLetter, { numRuns: 25, seed: 3 })
-    .entries()) {
+  const letters = await fc.sample(anyLetter, { numRuns: 25, seed: 3 })
+  for (const [at, { bulan, mulai, lama, ...one }] of letters.entries()) {
     const periode = addPeriode('2027-01', bulan)
     const hari_pertama = addDays(`${periode}-01`, mulai)
     const hari_terakhir =

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { createHash } from 'node:crypto'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Perpanjangan, Place } from '../../core/periode/periode.ts'
 import {
   akarOf,
@@ -53,9 +53,9 @@ const butirList = fc
     ),
   )
 
-test('the root does not depend on the order of the input', () => {
-  fc.assert(
-    fc.property(butirList, fc.infiniteStream(fc.nat()), (list, numbers) => {
+test('the root does not depend on the order of the input', async () => {
+  await fc.assert(
+    fc.property(butirList, fc.iterator(fc.nat()), (list, numbers) => {
       const keys = new Map(list.map((butir) => [butir, numbers.next().value ?? 0]))
       const mixed = list.toSorted((one, other) => (keys.get(one) ?? 0) - (keys.get(other) ?? 0))
       assert.ok(akarOf(mixed).equals(akarOf(list)))
@@ -64,8 +64,8 @@ test('the root does not depend on the order of the input', () => {
   )
 })
 
-test('changing, adding or removing one item changes the root', () => {
-  fc.assert(
+test('changing, adding or removing one item changes the root', async () => {
+  await fc.assert(
     fc.property(butirList, fc.nat(), (list, pick) => {
       const at = pick % list.length
       const chosen = list[at]
@@ -79,8 +79,8 @@ test('changing, adding or removing one item changes the root', () => {
   )
 })
 
-test('each item is in the tree: its path, built by the recursive definition of RFC 9162, leads to the root', () => {
-  fc.assert(
+test('each item is in the tree: its path, built by the recursive definition of RFC 9162, leads to the root', async () => {
+  await fc.assert(
     fc.property(butirList, (list) => {
       const leaves = list
         .toSorted((one, other) => (one.perkara_id < other.perkara_id ? -1 : 1))

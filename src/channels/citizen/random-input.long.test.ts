@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { after, before, test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { FastifyInstance } from 'fastify'
 import { createSampleApp } from '../../../test/support/citizen/citizen-app.ts'
 
@@ -72,7 +72,7 @@ function encode(form: Record<string, string>): string {
 
 test('any request gets one of our pages: no server error, and no typed text comes out as HTML', async () => {
   await fc.assert(
-    fc.asyncProperty(anyRequest, async (request) => {
+    fc.property(anyRequest, async (request) => {
       const answer = await app.inject({
         ...request,
         headers: 'headers' in request ? request.headers : { accept: 'text/html' },

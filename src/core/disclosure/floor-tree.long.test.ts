@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type CountTree, floorTree } from './floor-tree.ts'
 
 const leaf = (kode: string, jumlah: number): CountTree => ({ kode, jumlah })
@@ -56,7 +56,7 @@ function conclude(
   return range.least <= range.most ? range : null
 }
 
-test('for any counts in four levels: each of the ten numbers behind a published one stays possible', () => {
+test('for any counts in four levels: each of the ten numbers behind a published one stays possible', async () => {
   const counts = (depth: number): fc.Arbitrary<unknown> =>
     // mostly nines: there the sums tell most
     depth === 0
@@ -67,7 +67,7 @@ test('for any counts in four levels: each of the ten numbers behind a published 
       ? { kode, parts: value.map((one, at) => grow(one, `${kode}${at}`)) }
       : leaf(kode, Number(value))
   const leavesOf = (tree: CountTree): string[] => tree.parts?.flatMap(leavesOf) ?? [tree.kode]
-  fc.assert(
+  await fc.assert(
     fc.property(counts(3), (value) => {
       const tree = grow(value, '-')
       const shown = floorTree(tree)

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { floorTens, hideSmall, SMALLEST } from './small-cells.ts'
 
 const withSum = (parts: readonly number[]) => [...parts, parts.reduce((all, part) => all + part, 0)]
@@ -44,8 +44,8 @@ function possible(
   return found
 }
 
-test('no hidden count can be calculated from the shown ones (tries all lists)', () => {
-  fc.assert(
+test('no hidden count can be calculated from the shown ones (tries all lists)', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.integer({ min: 0, max: 12 }), { minLength: 2, maxLength: 4 }), (parts) => {
       const counts = withSum(parts)
       const hidden = hideSmall(counts)
@@ -56,8 +56,8 @@ test('no hidden count can be calculated from the shown ones (tries all lists)', 
   )
 })
 
-test('a shown count is never 1 to 9, and with a shown sum the hidden counts add up to at least ten', () => {
-  fc.assert(
+test('a shown count is never 1 to 9, and with a shown sum the hidden counts add up to at least ten', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.integer({ min: 0, max: 90 }), { minLength: 1, maxLength: 40 }), (parts) => {
       const counts = withSum(parts)
       const hidden = hideSmall(counts)
@@ -76,9 +76,9 @@ test('rounds down to tens: 9 becomes 0, 19 becomes 10', () => {
   assert.deepEqual([0, 1, 9, 10, 11, 19, 20].map(floorTens), [0, 0, 0, 10, 10, 10, 20])
 })
 
-test('daily copies do not reveal how many people were added on one day: another number gives the same copies', () => {
+test('daily copies do not reveal how many people were added on one day: another number gives the same copies', async () => {
   const days = fc.array(fc.nat(300), { minLength: 2, maxLength: 30 })
-  fc.assert(
+  await fc.assert(
     fc.property(days, fc.nat(), (counts, at) => {
       const day = at % counts.length
       const copies = counts.map(floorTens)

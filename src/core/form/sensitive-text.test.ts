@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { findSensitive, type SensitiveKind, SENSITIVE } from './sensitive-text.ts'
 
 const NAMED: [text: string, jenis: SensitiveKind][] = [
@@ -43,11 +43,11 @@ test('accepts a note about need and hardship', () => {
   for (const text of CLEAN) assert.deepEqual(findSensitive(text), [], text)
 })
 
-test('finds every listed word alone, in capitals, with punctuation, and inside a sentence', () => {
+test('finds every listed word alone, in capitals, with punctuation, and inside a sentence', async () => {
   const entry = fc.constantFrom(
     ...Object.entries(SENSITIVE).flatMap(([jenis, list]) => list.map((word) => ({ jenis, word }))),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(
       entry,
       fc.constantFrom(...CLEAN),
@@ -65,8 +65,8 @@ test('finds every listed word alone, in capitals, with punctuation, and inside a
   )
 })
 
-test('accepts any text without throwing', () => {
-  fc.assert(
+test('accepts any text without throwing', async () => {
+  await fc.assert(
     fc.property(fc.string({ unit: 'binary', maxLength: 200 }), (text) => Array.isArray(findSensitive(text))),
   )
 })

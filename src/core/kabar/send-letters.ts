@@ -41,15 +41,15 @@ export async function sendLetters(
   carriers: Carriers,
   memory = { retiredOn: '' },
 ): Promise<void> {
-  for (let turned = AT_ONCE; turned === AT_ONCE; )
+  for (let turned = AT_ONCE; turned === AT_ONCE;)
     turned = await runAct(setara, sistem, (act) => turnSome(act, setara, carriers))
-  for (let turned = AT_ONCE; turned === AT_ONCE; ) turned = await runAct(setara, sistem, turnUnreported)
+  for (let turned = AT_ONCE; turned === AT_ONCE;) turned = await runAct(setara, sistem, turnUnreported)
   await runAct(setara, sistem, turnSent)
   // it reads all waiting letters, and the lists of letters leave these out anyway, so once a day is enough
   const today = await runAct(setara, sistem, async ({ now }) => dateOf(now))
   if (memory.retiredOn === today) return
-  for (let turned = AT_ONCE; turned === AT_ONCE; ) turned = await runAct(setara, sistem, retireLetters)
-  for (let turned = AT_ONCE; turned === AT_ONCE; ) turned = await runAct(setara, sistem, retireUnowed)
+  for (let turned = AT_ONCE; turned === AT_ONCE;) turned = await runAct(setara, sistem, retireLetters)
+  for (let turned = AT_ONCE; turned === AT_ONCE;) turned = await runAct(setara, sistem, retireUnowed)
   memory.retiredOn = today
 }
 

@@ -25,15 +25,7 @@ export type JenisTindakan =
  * write. `lama`: all facts from before the upgrade.
  */
 export type JenisCatatanBantuan =
-  | 'petugas'
-  | 'impor'
-  | 'pembayaran'
-  | 'bpjs'
-  | 'penerima'
-  | 'identitas'
-  | 'lama'
-  | 'ubahan'
-  | JenisTindakan
+  'petugas' | 'impor' | 'pembayaran' | 'bpjs' | 'penerima' | 'identitas' | 'lama' | 'ubahan' | JenisTindakan
 
 /** What one sender says about aid. No list follows it before a second human has confirmed it. */
 export interface NewCatatanBantuan {

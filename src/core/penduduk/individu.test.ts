@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { isSixteenDigits } from '../../platform/lib/fields/nik.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { nomorSementara, readNomorSementara } from './individu.ts'
 
-test('a provisional number is stable, never looks like a NIK, and reads back however it is typed', () => {
-  fc.assert(
+test('a provisional number is stable, never looks like a NIK, and reads back however it is typed', async () => {
+  await fc.assert(
     fc.property(fc.uuid(), (individu_id) => {
       const nomor = nomorSementara(individu_id)
       assert.match(

@@ -37,7 +37,7 @@ export async function findSeorangBulk(
   const akarOf = await findAkarBulk(act, individuIds)
   const roots = new Map(individuIds.map((id) => [id, akarOf.get(id) ?? id]))
   const members = new Map([...roots.values()].map((root) => [root, [root]]))
-  for (let level = [...members.keys()], rootOf = new Map(level.map((id) => [id, id])); level.length > 0; ) {
+  for (let level = [...members.keys()], rootOf = new Map(level.map((id) => [id, id])); level.length > 0;) {
     const { rows } = await sql<{ individu_id: string; digabung_ke: string }>`
       select individu_id, digabung_ke from individu where digabung_ke = any(${level}::uuid[]) and ${inRegency(act.tx)}`.execute(
       act.tx,

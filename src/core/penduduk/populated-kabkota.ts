@@ -7,7 +7,7 @@ import type { Act } from '../../platform/audit/act.ts'
  */
 export async function findPopulatedKabkota(act: Act): Promise<string[]> {
   const found: string[] = []
-  for (let after = ''; ; ) {
+  for (let after = ''; ;) {
     const { rows } = await sql<{ kode: string | null }>`
       select left(min(kode_desa), 4) as kode from individu where kode_desa > ${after}`.execute(act.tx)
     const kode = rows[0]?.kode

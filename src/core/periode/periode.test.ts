@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { calendarOf } from './calendar.ts'
 import {
   addPeriode,
@@ -103,8 +103,8 @@ test('the clock is WIB: 17:00 UTC is the next day, whatever time zone the machin
   assert.equal(periodeOf(new Date('2026-12-31T16:59:59.999Z')), '2026-12')
 })
 
-test('drafts, submission, repair, keberatan and the ministry’s own path are always open', () => {
-  fc.assert(
+test('drafts, submission, repair, keberatan and the ministry’s own path are always open', async () => {
+  await fc.assert(
     fc.property(anyInstant(), fc.constantFrom<Kegiatan>(...FREE_KEGIATAN), (at, kegiatan) => {
       assert.equal(isOpen(kegiatan, at), true)
       assert.equal(periodeTujuan(kegiatan, at), periodeOf(at))
@@ -149,8 +149,8 @@ test('work after the close belongs to the next period, work before the opening t
   assert.equal(periodeTujuan('pengesahan', wib('2026-12-04'), late), '2026-12')
 })
 
-test('property: at any time an activity belongs to the current period or the next one', () => {
-  fc.assert(
+test('property: at any time an activity belongs to the current period or the next one', async () => {
+  await fc.assert(
     fc.property(anyInstant(), fc.constantFrom(...WINDOWED_KEGIATAN), (at, kegiatan) => {
       const tujuan = periodeTujuan(kegiatan, at)
       const now = periodeOf(at)
@@ -162,8 +162,8 @@ test('property: at any time an activity belongs to the current period or the nex
   )
 })
 
-test('property: each window is completely within its own month', () => {
-  fc.assert(
+test('property: each window is completely within its own month', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 0, max: 400 }), fc.constantFrom(...WINDOWED_KEGIATAN), (n, kegiatan) => {
       const periode = addPeriode('2022-04', n)
       const jendela = jendelaFor(kegiatan, periode)
@@ -175,10 +175,10 @@ test('property: each window is completely within its own month', () => {
   )
 })
 
-test('adding months works over the end of a year, in both directions', () => {
+test('adding months works over the end of a year, in both directions', async () => {
   assert.equal(nextPeriode('2026-12'), '2027-01')
   assert.equal(previousPeriode('2026-01'), '2025-12')
-  fc.assert(
+  await fc.assert(
     fc.property(fc.integer({ min: 0, max: 5_000 }), fc.integer({ min: -5_000, max: 5_000 }), (a, b) => {
       const start = addPeriode('1600-01', a)
       assert.equal(addPeriode(addPeriode(start, b), -b), start)

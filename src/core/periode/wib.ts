@@ -67,7 +67,7 @@ export function previousPeriode(periode: string): string {
 /** Adds `count` working days (Monday to Friday, without `daysOff`) to `date`; all dates are YYYY-MM-DD. */
 export function addWorkingDays(date: string, count: number, daysOff: DaysOff): string {
   const day = new Date(`${date}T00:00:00Z`)
-  for (let left = count; left > 0; ) {
+  for (let left = count; left > 0;) {
     day.setUTCDate(day.getUTCDate() + 1)
     if (day.getUTCDay() % 6 !== 0 && !daysOff.has(day.toISOString().slice(0, 10))) left -= 1
   }

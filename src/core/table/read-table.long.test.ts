@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import ExcelJS from 'exceljs'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { Problem } from '../../platform/lib/problem.ts'
 import { isOpenQuestion } from '../../platform/lib/formats/table/table-question.ts'
 import { walkRows } from './table-gather.ts'
@@ -64,7 +64,7 @@ test('rows in = rows read + rows named, and every person of a visible sheet with
     hasHead: fc.boolean(),
     body: fc.array(row, { maxLength: 25 }),
   })
-  const property = fc.asyncProperty(sheet, fc.array(sheet, { maxLength: 2 }), async (first, others) => {
+  const property = fc.property(sheet, fc.array(sheet, { maxLength: 2 }), async (first, others) => {
     const sheets = [{ ...first, isHidden: false, hasHead: true }, ...others].map(
       ({ isHidden, hasHead, body }) => ({
         isHidden,

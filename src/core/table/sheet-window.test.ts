@@ -26,7 +26,7 @@ test('paging across a block skips no row, and keeps the headings', async () => {
   const people = Array.from({ length: 5_070 }, (_, n) => `${nikOf(n)},Warsih`)
   const show = await open(['DAFTAR,', 'nik,nama', ...people])
   const seen: number[] = []
-  for (let from: number | null = 4_930; from !== null; ) {
+  for (let from: number | null = 4_930; from !== null;) {
     const { rows, next, block } = await show({ from })
     assert.deepEqual(rows[0]?.cells, ['nik', 'nama'])
     assert.equal(block.isWhole, false)

@@ -5,13 +5,7 @@ import { CsvSplitter } from '../../platform/lib/formats/csv/csv-splitter.ts'
 import { kodeInduk, readKode, type Tingkat, tingkatOf } from './code.ts'
 
 export type JenisWilayah =
-  | 'provinsi'
-  | 'kabupaten'
-  | 'kota'
-  | 'kecamatan'
-  | 'kelurahan'
-  | 'desa'
-  | 'desa_adat'
+  'provinsi' | 'kabupaten' | 'kota' | 'kecamatan' | 'kelurahan' | 'desa' | 'desa_adat'
 
 /** A current region; a row of the table `wilayah`. */
 export interface Wilayah {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {
   formatKode,
   loadWilayah,
@@ -108,9 +108,9 @@ test('reads codes with and without dots, and with the spaces and hyphens of a sp
     assert.equal(readKode(text), null, text)
 })
 
-test('every current code, printed with dots, reads back as itself', () => {
+test('every current code, printed with dots, reads back as itself', async () => {
   const all = [...list.values()]
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(...all), ({ kode }) => {
       assert.equal(readKode(formatKode(kode)), kode)
     }),

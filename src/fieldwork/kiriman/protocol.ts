@@ -110,13 +110,7 @@ export interface Kiriman extends Isian {
  * attaches it as evidence, returns it or sets it aside, unless a correction replaces it.
  */
 export type StatusKiriman =
-  | 'diterima'
-  | 'diterapkan'
-  | 'ditahan'
-  | 'dilampirkan'
-  | 'dikembalikan'
-  | 'disisihkan'
-  | 'diganti'
+  'diterima' | 'diterapkan' | 'ditahan' | 'dilampirkan' | 'dikembalikan' | 'disisihkan' | 'diganti'
 
 export interface TandaTerima {
   kiriman_id: string

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import fastify from 'fastify'
 import { acceptFiles, readForm } from '../../platform/http/upload.ts'
 import { readFormulir } from './read-form.ts'
@@ -103,12 +103,12 @@ test('a form without its id is refused', () => {
   for (const id of ['', 'x', `${GOOD.id}0`]) assert.equal(readIsian({ ...GOOD, id }, null, context), null)
 })
 
-test('any input gives either a case or a list of fields to correct', () => {
+test('any input gives either a case or a list of fields to correct', async () => {
   const anyForm = fc.record(
     Object.fromEntries(FORM_FIELDS.map((name) => [name, fc.string({ unit: 'binary', maxLength: 200 })])),
     { requiredKeys: [] },
   )
-  fc.assert(
+  await fc.assert(
     fc.property(anyForm, (typed) => {
       const hasil = readIsian({ ...GOOD, ...typed, id: GOOD.id ?? '' }, null, context)
       assert.ok(hasil && ('input' in hasil || Object.keys(hasil.galat).length > 0))

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { WAYS, hasBukti, isUntilFit, isSessionAlive, type NewPersetujuan } from './pendamping.ts'
 
 const MINUTE = 60_000
@@ -15,9 +15,9 @@ test('a session ends after half an hour without a request, and after twelve hour
   assert.equal(hidup(0, 720 * MINUTE), false)
 })
 
-test('an expired session stays expired', () => {
+test('an expired session stays expired', async () => {
   const ms = fc.integer({ min: 0, max: 2 * 720 * MINUTE })
-  fc.assert(
+  await fc.assert(
     fc.property(ms, ms, ms, (idle, more, later) => {
       const sesi = { mulai: at(-idle - more), terakhir: at(-idle) }
       return isSessionAlive(sesi, at(0)) || !isSessionAlive(sesi, at(later))

@@ -12,7 +12,7 @@ import { openScanner } from './clamd.ts'
 /** Speaks the protocol of clamd, and finds EICAR’s harmless test virus. */
 const clamd = createServer((socket) => {
   let sent = Buffer.alloc(0)
-  socket.on('data', (chunk) => {
+  socket.on('data', (chunk: Buffer) => {
     sent = Buffer.concat([sent, chunk])
     const body = sent.subarray('zINSTREAM\0'.length)
     const length = body.length < 4 ? Infinity : body.readUInt32BE()

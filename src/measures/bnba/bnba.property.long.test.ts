@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { setTimeout } from 'node:timers/promises'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { sql } from 'kysely'
 import {
   ageOf,
@@ -39,7 +39,7 @@ import { IS_FULL } from '../../../test/support/pairwise.ts'
 const testDb = await createTestDatabase()
 after(() => testDb.close())
 const regency = await createRegency(testDb)
-const people = makePopulation(260, 49)
+const people = await makePopulation(260, 49)
 await storeBnba(regency, people)
 
 const TYPED: Partial<Record<ConditionKey, string[]>> = {
@@ -76,7 +76,7 @@ function tryFilter(query: Query, nama: OfficerName): Filter | null {
 
 async function listAll(nama: OfficerName, filter: Filter, limit: number): Promise<string[]> {
   const ids: string[] = []
-  for (let cursor: string | undefined; ; ) {
+  for (let cursor: string | undefined; ;) {
     const { rows, next, total } = await act(regency, nama, (one) =>
       listCounted(one, filter, { columns: [], after: cursor, limit }),
     )
@@ -186,7 +186,7 @@ const anyQuestion = fc.record({
 test('random filters give the totals and names of a count by hand, and a cell lists as many as it says', async () => {
   let listed = 0
   await fc.assert(
-    fc.asyncProperty(anyQuestion, async ({ nama, unit, wilayah, isTeam, conditions, pick }) => {
+    fc.property(anyQuestion, async ({ nama, unit, wilayah, isTeam, conditions, pick }) => {
       const dilindungi = isTeam && nama === 'hendra' ? 'ya' : ''
       const filter = tryFilter({ unit, wilayah, dilindungi, ...Object.fromEntries(conditions) }, nama)
       fc.pre(filter !== null)
@@ -204,7 +204,7 @@ test('random filters give the totals and names of a count by hand, and a cell li
         assert.equal((await listAll(nama, cell.filter, 999)).length, cell.total, filterQuery(cell.filter))
       listed += Number(ids.length > 0)
     }),
-    { numRuns: IS_FULL ? 90 : 36, seed: 49, unbiased: true, endOnFailure: true },
+    { numRuns: IS_FULL ? 90 : 36, seed: 49, plugins: [fc.unbiased()], endOnFailure: true },
   )
   assert.ok(listed > 15, `only ${listed} filters found anybody`)
 })

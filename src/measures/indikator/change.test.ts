@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { sumBy } from '../../platform/lib/sum.ts'
 import { judgeChange } from './change.ts'
 import { nilaiOf } from './find-indikator.ts'
@@ -48,7 +48,7 @@ const CASES: readonly (readonly [string, Parts, Parts])[] = [
 ]
 
 for (const [name, split] of Object.entries(SPLITS))
-  test(`a change is better or worse only if it shows within the same ${name}`, () => {
+  test(`a change is better or worse only if it shows within the same ${name}`, async () => {
     for (const [said, before, now] of CASES)
       assert.equal(judge(split, before, now), said, `${before} to ${now}`)
     const size = fc.integer({ min: 1, max: 30 })
@@ -63,7 +63,7 @@ for (const [name, split] of Object.entries(SPLITS))
       const now = parts.map(({ persen, fall, to }) => [persen - fall, to] as const)
       return judge(split, before, now) !== 'better' && judge(split, now, before) !== 'worse'
     })
-    fc.assert(neverBetter, { seed: 74, numRuns: 500 })
+    await fc.assert(neverBetter, { seed: 74, numRuns: 500 })
   })
 
 test('a register that doubles has not got worse by that', () => {

@@ -58,12 +58,7 @@ const CASE_NAMES = Object.keys(CASES) as CaseName[]
 
 type MedanName = `${'desa' | 'keluarga'}_${Medan | 'semua' | 'belum'}`
 type GivenName =
-  | InputName
-  | `${CaseName}_tercatat`
-  | 'jenjang'
-  | 'per_kunjungan'
-  | 'ponsel_ada'
-  | 'komputer_ada'
+  InputName | `${CaseName}_tercatat` | 'jenjang' | 'per_kunjungan' | 'ponsel_ada' | 'komputer_ada'
 export type Cells = Readonly<Record<GivenName | MedanName, Term>>
 
 export interface Basis {

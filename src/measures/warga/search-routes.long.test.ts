@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { after, before, test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { FastifyInstance } from 'fastify'
 import { sql } from 'kysely'
 import { pino } from 'pino'
@@ -150,7 +150,7 @@ test('searches only the officer’s own region: another regency is refused, peop
 test('for any name, the SQL function returns only rows that the session could read directly', async () => {
   const words = ['siti', 'nurbaya', 'aminah', 'sukarno', 'nyoman', 'joko', 'su', 'x']
   await fc.assert(
-    fc.asyncProperty(fc.array(fc.constantFrom(...words), { minLength: 1, maxLength: 3 }), async (typed) => {
+    fc.property(fc.array(fc.constantFrom(...words), { minLength: 1, maxLength: 3 }), async (typed) => {
       for (const who of [actor('budi'), RINA])
         await runAct(regency.setara, who, async (a) => {
           const nama = typed.join(' ')

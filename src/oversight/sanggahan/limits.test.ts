@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { findInduk, findNomor, type OpenSanggahan, placeAgain, SANGGAHAN_PER_PEMBUAT } from './limits.ts'
 
 /** A new objection, or the end of the one with this index. */
@@ -32,8 +32,8 @@ function assertUnique(rows: readonly OpenSanggahan[], keyOf: (row: OpenSanggahan
   assert.equal(new Set(rows.map(keyOf)).size, rows.length)
 }
 
-test('for any sequence: at most three per objector and month, one leader per reason and per objector, and every follower has a leader', () => {
-  fc.assert(
+test('for any sequence: at most three per objector and month, one leader per reason and per objector, and every follower has a leader', async () => {
+  await fc.assert(
     fc.property(fc.array(move, { maxLength: 40 }), (moves) => {
       const open = moves.reduce<readonly OpenSanggahan[]>(play, [])
       assertUnique(

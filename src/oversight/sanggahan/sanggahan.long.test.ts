@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { after, before, test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { holderOf } from '../../../test/support/cases.ts'
 import { createTestDatabase, type TestDatabase } from '../../../test/support/database.ts'
 import {
@@ -305,7 +305,7 @@ test('for any sequence of steps: nobody takes two parts, and every case has a ne
   const targets = [...'ABCDEFGH'].map((huruf) => `Sasaran ${huruf}`)
   for (const nama of targets) await createCitizen(regency, nama)
   const before = await snapshot()
-  const property = fc.asyncProperty(
+  const property = fc.property(
     fc.constantFrom(...targets),
     fc.array(fc.constantFrom(...names), { minLength: 3, maxLength: 9 }),
     async (nama, moves) => {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { createHmac } from 'node:crypto'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { uuidFrom } from '../lib/uuid.ts'
 import { commit, type AuditEntry, auditPayload } from './entry.ts'
 
@@ -32,9 +32,9 @@ test('the commitment is HMAC-SHA-256 of the payload, with the salt as key', () =
   assert.deepEqual(commit(salt, payload), createHmac('sha256', salt).update(payload).digest())
 })
 
-test('a commitment matches only its own payload and salt', () => {
+test('a commitment matches only its own payload and salt', async () => {
   const bytes = fc.uint8Array({ minLength: 32, maxLength: 32 }).map((list) => Buffer.from(list))
-  fc.assert(
+  await fc.assert(
     fc.property(bytes, bytes, fc.string(), fc.string(), (salt, other, payload, changed) => {
       const komitmen = commit(salt, payload)
       assert.equal(komitmen.equals(commit(other, payload)), salt.equals(other))

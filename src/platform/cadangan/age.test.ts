@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { buffer as join } from 'node:stream/consumers'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { createHeader, decryptChunks, encryptChunks, HEAD_BYTES, openHeader } from './age.ts'
 import { fromBech32, toBech32 } from './bech32.ts'
 import { createRecoveryKey, publicHalf, readRecipient, readRecoveryKey } from './recovery-key.ts'
@@ -44,12 +44,12 @@ test('each length comes back whole, one byte either side of a chunk too; a missi
   }
 })
 
-test('a recovery key is read as people type it, and a wrong letter is noticed', () => {
+test('a recovery key is read as people type it, and a wrong letter is noticed', async () => {
   const { rahasia, publik } = createRecoveryKey()
   const typed = readRecoveryKey(` ${rahasia.toLowerCase().replace(/(.{20})/g, '$1 \n')}`)
   assert.equal(typed && publicHalf(typed), publik)
   const anyByte = fc.uint8Array({ minLength: 1, maxLength: 40 })
-  fc.assert(
+  await fc.assert(
     fc.property(anyByte, fc.nat(), fc.constantFrom(...'qpzry9x8'), (bytes, at, letter) => {
       const text = toBech32('uji', bytes)
       assert.deepEqual(fromBech32('uji', text), Buffer.from(bytes))

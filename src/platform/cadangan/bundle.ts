@@ -24,7 +24,7 @@ export async function* unpackEntries(source: AsyncIterable<Buffer>): AsyncGenera
   let held: Buffer = Buffer.alloc(0)
   const take = async (size: number): Promise<Buffer> => {
     const parts = [held]
-    for (let length = held.length; length < size; ) {
+    for (let length = held.length; length < size;) {
       const { value, done } = await chunks.next()
       if (done) throw new Error('the archive has no end')
       parts.push(value)

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { sql } from 'kysely'
 import { createTestDatabase } from '../../../test/support/database.ts'
 import { uuidFrom } from '../lib/uuid.ts'
@@ -35,7 +35,7 @@ const COMMON = {
 test('any values read back unchanged, from one row or many', async () => {
   let round = 0
   await fc.assert(
-    fc.asyncProperty(fc.array(individu, { minLength: 1, maxLength: 6 }), async (list) => {
+    fc.property(fc.array(individu, { minLength: 1, maxLength: 6 }), async (list) => {
       round += 1
       const rows = list.map((row, at) => ({
         individu_id: uuidFrom(String(round), String(at)),

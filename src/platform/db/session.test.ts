@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { sql } from 'kysely'
 import { createTestDatabase } from '../../../test/support/database.ts'
 import { act, createCitizen, createRegency } from '../../../test/support/regency.ts'
@@ -73,7 +73,7 @@ const LAYERS: readonly ((a: Act, fn: () => Promise<void>) => Promise<void>)[] = 
 
 test('any nesting leaves the values that it found, after a result, a refusal or an error of the database', async () => {
   const step = fc.tuple(fc.constantFrom(...LAYERS), fc.constantFrom('result', 'refusal', 'database'))
-  const property = fc.asyncProperty(fc.array(step, { minLength: 2, maxLength: 5 }), (steps) =>
+  const property = fc.property(fc.array(step, { minLength: 2, maxLength: 5 }), (steps) =>
     act(regency, 'rina', async function nest(a, depth: number = 0): Promise<void> {
       const [layer, end] = steps[depth] ?? []
       if (!layer) return

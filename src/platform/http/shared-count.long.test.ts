@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { after, before, test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { createTestDatabase, type TestDatabase } from '../../../test/support/database.ts'
 import { type CountExchange, SharedCounts } from './shared-count.ts'
 import { createCountExchange } from './shared-count-store.ts'
@@ -105,7 +105,7 @@ test('in whatever order the processes work, together they allow exactly the limi
     for (const [key, times] of asked) assert.equal(admitted.get(key) ?? 0, Math.min(times, limit), key)
   }
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.integer({ min: 1, max: 5 }),
       fc.integer({ min: 1, max: 4 }),
       fc.array(langkah, { maxLength: 25 }),

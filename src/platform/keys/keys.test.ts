@@ -13,7 +13,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after, test } from 'node:test'
 import { inspect } from 'node:util'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { uuidFrom } from '../lib/uuid.ts'
 import { openKeystore } from './keys.ts'
 import { createKeystoreForTest } from '../../../test/support/keystore.ts'
@@ -32,9 +32,9 @@ function newKey(of = keystore) {
   return made
 }
 
-test('encrypted text decrypts to the same text', () => {
+test('encrypted text decrypts to the same text', async () => {
   const { key } = newKey()
-  fc.assert(
+  await fc.assert(
     fc.property(fc.string({ unit: 'grapheme', maxLength: 300 }), (text) => {
       const sealed = keystore.encryptField(key, cell, text)
       assert.equal(keystore.decryptField(key, cell, sealed), text)

@@ -56,7 +56,7 @@ export async function readNewPasskey(
   { origin, rpID }: PasskeyOrigin,
   response: RegistrationResponseJSON,
 ): Promise<(Passkey & { untuk: string }) | null> {
-  let untuk: string | null = null
+  let untuk = null as string | null
   const { verifyRegistrationResponse } = await import('@simplewebauthn/server')
   const { verified, registrationInfo } = await verifyRegistrationResponse({
     ...{ response, expectedOrigin: origin, expectedRPID: rpID, supportedAlgorithmIDs: [ES256, RS256] },

@@ -20,7 +20,7 @@ export async function writePiece(db: FileDb, nama: string, urutan: number, isi: 
 
 /** The pieces in their order; none for an unknown name. */
 export async function* readPieces(db: FileDb, nama: string): AsyncGenerator<Buffer, void> {
-  for (let from = 0; ; ) {
+  for (let from = 0; ;) {
     const count = Math.min(AT_FIRST + from, AT_ONCE)
     const { rows } = await sql<{ isi: Buffer }>`
       select isi from berkas where nama = ${nama} and urutan >= ${from} and urutan < ${from + count}

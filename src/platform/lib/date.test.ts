@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { NOT_A_DATE, fromIso, isPlaceholder, readTanggal, NO_DATE, toIso, yearsBetween } from './date.ts'
 
 const read = (cell: string) => readTanggal(cell, 2026)
@@ -78,8 +78,8 @@ test('a year of age is completed on the birthday itself', () => {
   assert.equal(yearsBetween(20261121, 20261121), 0)
 })
 
-test('every real day reads back from both orders and from a spreadsheet date', () => {
-  fc.assert(
+test('every real day reads back from both orders and from a spreadsheet date', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 10_000, max: 46_347 }), (days) => {
       const tanggal = read(String(days))
       const iso = toIso(tanggal)

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { after, before, test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { createTestDatabase, type TestDatabase } from '../../../test/support/database.ts'
 import { orang } from '../../../test/support/people.ts'
 import { judge } from '../../../test/support/records/pasangan.ts'
@@ -119,14 +119,14 @@ test('a block of the maximum size is compared, a larger one is skipped and count
   assert.deepEqual(more, { pasangan: [], skipped: 1 })
 })
 
-test('property: each pair with a common key and at least one new person is found once', () => {
+test('property: each pair with a common key and at least one new person is found once', async () => {
   const row = fc.record({
     nama_norm: fc.constantFrom('siti nurhayati', 'nurhayati siti', 'budi', 'buti', 'asep'),
     tanggal_lahir: fc.constantFrom('1981-03-12', '1981-12-03', '1990-01-01', null),
     ibu: fc.subarray(['aa', 'bb']),
     baru: fc.boolean(),
   })
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(row, { maxLength: 20 }),
       fc.constantFrom(keysByLahir, keysByNama),

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { after, before, test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { findAuditBySubject, openAudit } from '../../platform/audit/audit-store.ts'
 import { changeIndividu, sealIndividu } from '../../core/penduduk/change-individu.ts'
 import { normalizeNama } from '../../platform/lib/text/name.ts'
@@ -269,7 +269,7 @@ test('a merge changes two rows; after undoing it, every row is as before or as o
     maxLength: 4,
   })
   await fc.assert(
-    fc.asyncProperty(trait, trait, deeds, async (one, two, later) => {
+    fc.property(trait, trait, deeds, async (one, two, later) => {
       const [a, b, lain] = [await createOrang(one), await createOrang(two), await createOrang()]
       const pasangan_id = await createPasangan(regency, a.individu_id, b.individu_id)
       await judgeAs('budi', pasangan_id, 'sama')

@@ -41,7 +41,7 @@ export async function matchUsulan(
   { kode_kabkota, run_id }: { kode_kabkota: string; run_id: string },
 ): Promise<Map<StatusPadan, number>> {
   const counts = new Map<StatusPadan, number>()
-  for (let after: string | null = NOBODY; after !== null; ) {
+  for (let after: string | null = NOBODY; after !== null;) {
     const from: { kode_kabkota: string; after: string } = { kode_kabkota, after }
     const { list, last } = await runAct(deps, sistem, (act) => findCasesToMatch(act, from, BATCH))
     const answers = await answerAll(deps.findDukcapil, list)

@@ -87,12 +87,7 @@ export type DukcapilAnswer =
   | { keadaan: 'gangguan'; isWellFormed?: true }
 
 export type OtherAnswer =
-  | 'nik_tidak_ditemukan'
-  | 'nik_nonaktif'
-  | 'belum_rekam'
-  | 'ganda'
-  | 'meninggal'
-  | 'pindah_ln'
+  'nik_tidak_ditemukan' | 'nik_nonaktif' | 'belum_rekam' | 'ganda' | 'meninggal' | 'pindah_ln'
 
 /** `kolom_beda`: names of the columns that differ, never their values. */
 export interface Comparison {

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { FastifyInstance } from 'fastify'
 import { findVisits } from '../../../src/benefits/verifikasi/verifikasi-store.ts'
 import { kindsOf } from '../../../src/core/perkara/office/declared.ts'

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { uuidFrom } from '../../../src/platform/lib/uuid.ts'
 import { DESA, DESA_LAIN } from '../regency.ts'
 
@@ -79,26 +79,25 @@ export type Person = Drawn<typeof anyPerson> & { id: string; nama: string; desa:
 const NAMES = ['Wati', 'Asep', 'Siti', 'Dedi', 'Euis', 'Ujang', 'Asep']
 
 /** A register with everything that makes counting hard. The same for the same seed. */
-export function makePopulation(families: number, seed: number): Person[] {
-  return fc
-    .sample(anyFamily, { numRuns: families, seed, unbiased: true })
-    .flatMap(({ members, ...drawn }, f) => {
-      const home = { ...drawn, id: uuidFrom('bnba keluarga', String(f)) }
-      return members.map((one, n): Person => {
-        const id = uuidFrom('bnba orang', `${f} ${n}`)
-        const away = home.desa === DESA ? DESA_LAIN : DESA
-        return {
-          ...one,
-          id,
-          // a case about the whole family is one that every officer who sees the family sees too
-          case: one.case === 'dikecualikan' && members.length > 1 ? 'tanpa' : one.case,
-          nama: NAMES[(f + n) % NAMES.length] ?? '',
-          desa: one.isAway && home.desa.startsWith('3201') ? away : home.desa,
-          hubungan: home.hasCard ? (n === 0 && home.hasHead ? 1 : one.hubungan) : null,
-          family: home.hasCard ? home : { ...home, id, house: null, visited: null },
-        }
-      })
+export async function makePopulation(families: number, seed: number): Promise<Person[]> {
+  const drawnFamilies = await fc.sample(fc.noBias(anyFamily), { numRuns: families, seed })
+  return drawnFamilies.flatMap(({ members, ...drawn }, f) => {
+    const home = { ...drawn, id: uuidFrom('bnba keluarga', String(f)) }
+    return members.map((one, n): Person => {
+      const id = uuidFrom('bnba orang', `${f} ${n}`)
+      const away = home.desa === DESA ? DESA_LAIN : DESA
+      return {
+        ...one,
+        id,
+        // a case about the whole family is one that every officer who sees the family sees too
+        case: one.case === 'dikecualikan' && members.length > 1 ? 'tanpa' : one.case,
+        nama: NAMES[(f + n) % NAMES.length] ?? '',
+        desa: one.isAway && home.desa.startsWith('3201') ? away : home.desa,
+        hubungan: home.hasCard ? (n === 0 && home.hasHead ? 1 : one.hubungan) : null,
+        family: home.hasCard ? home : { ...home, id, house: null, visited: null },
+      }
     })
+  })
 }
 
 export const isIll = ({ nama }: Person): boolean => nama === 'Euis'

@@ -112,7 +112,7 @@ export class Crowd {
 
   /** Waits until so many more people have been there. */
   async untilMore(count: number): Promise<void> {
-    for (const goal = this.visits.length + count; this.visits.length < goal; ) await sleep(20)
+    for (const goal = this.visits.length + count; this.visits.length < goal;) await sleep(20)
   }
 
   async stop(): Promise<Visit[]> {

@@ -1,6 +1,6 @@
 import * as SheetJS from '@e965/xlsx'
 import ExcelJS from 'exceljs'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 
 type Table = readonly (readonly string[])[]
 
@@ -27,7 +27,7 @@ const HABITS = fc.record({
 
 /** A clean table as offices write it: once in each format, with habits that follow from the seed. */
 export async function* variantsOf(table: Table, seed: number): AsyncGenerator<[name: string, bytes: Buffer]> {
-  const habits = fc.sample(HABITS, { seed, numRuns: FORMATS.length })
+  const habits = await fc.sample(HABITS, { seed, numRuns: FORMATS.length })
   for (const [n, format] of FORMATS.entries()) {
     const { hasTitle, isShouted, hasNumbers, isLocal, hasFoot, isTurned } = habits[n] ?? {}
     let [head = [], ...body] = table.map((row) => (isTurned ? row.toReversed() : row))

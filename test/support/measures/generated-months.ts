@@ -1,5 +1,5 @@
 import { createSecretKey } from 'node:crypto'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { sum, sumBy } from '../../../src/platform/lib/sum.ts'
 import { listPrograms } from '../../../src/measures/indikator/bound.ts'
 import {

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { createKeystoreForTest } from '../keystore.ts'
 import { sealRentan } from '../../../src/core/penduduk/protection/rentan.ts'
 import { insertRows } from '../../../src/platform/db/insert-rows.ts'

@@ -69,7 +69,7 @@ export class Agency {
   async signIn(address: string, login: AgencyLogin): Promise<URL> {
     this.login = login
     const cookies = new Map<string, string>()
-    for (let url = new URL(address); ; ) {
+    for (let url = new URL(address); ;) {
       const headers = { cookie: [...cookies].map((pair) => pair.join('=')).join('; ') }
       const answer = await fetch(url, { headers, redirect: 'manual' })
       for (const text of answer.headers.getSetCookie()) {

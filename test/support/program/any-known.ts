@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type Fact, FACTS, type Listed, type Subject } from '../../../src/core/aturan/rules/facts.ts'
 import type { Known, Row } from '../../../src/core/aturan/rules/judge.ts'
 

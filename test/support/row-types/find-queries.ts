@@ -1,6 +1,6 @@
 import { join } from 'node:path'
-import * as ast from 'typescript/unstable/ast'
-import { API, type Project, TypeFlags } from 'typescript/unstable/sync'
+import * as ast from 'typescript/ast'
+import { API, type Project, TypeFlags } from 'typescript/sync'
 import { root } from '../cluster.ts'
 import { type Promised, readRowType } from './read-row-type.ts'
 import { writeStatement } from './write-statement.ts'
@@ -16,7 +16,7 @@ export interface TypedQuery {
 export function findQueries(paths: readonly string[]): TypedQuery[] {
   const api = new API({ cwd: root })
   try {
-    const [project] = api.updateSnapshot({ openProjects: [join(root, 'tsconfig.json')] }).getProjects()
+    const [project] = api.createSnapshot({ openProjects: [join(root, 'tsconfig.json')] }).getProjects()
     if (!project) throw new Error('the compiler did not open tsconfig.json')
     return paths.flatMap((path) => findInFile(project, path))
   } finally {

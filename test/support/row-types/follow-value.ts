@@ -1,5 +1,5 @@
-import * as ast from 'typescript/unstable/ast'
-import { type Checker, SymbolFlags } from 'typescript/unstable/sync'
+import * as ast from 'typescript/ast'
+import { type Checker, SymbolFlags } from 'typescript/sync'
 
 /** An expression, with the arguments of the calls that led to it, by their parameters. */
 export interface Value {

@@ -1,4 +1,4 @@
-import { type Checker, SymbolFlags, type Type, TypeFlags } from 'typescript/unstable/sync'
+import { type Checker, SymbolFlags, type Type, TypeFlags } from 'typescript/sync'
 
 /** A column as a row type promises it. */
 export interface Promised {

@@ -1,5 +1,5 @@
-import * as ast from 'typescript/unstable/ast'
-import type { Checker } from 'typescript/unstable/sync'
+import * as ast from 'typescript/ast'
+import type { Checker } from 'typescript/sync'
 import { findReturned, followValue, type Value } from './follow-value.ts'
 
 /** Stands for SQL that is only known at run time. It is valid wherever a value or a condition is. */

@@ -59,7 +59,7 @@ async function findRoles(act: Act, find: string, id = ''): Promise<Row[]> {
  * officer's id shows that one, with every act on them.
  */
 export async function lookPetugas(act: Act, find: string): Promise<Look> {
-  const isOne = Value.Check(Uuid, find)
+  const isOne: boolean = Value.Check(Uuid, find)
   const rows = isOne ? await findRoles(act, '', find) : await findRoles(act, find)
   const [first] = rows
   const columns = [

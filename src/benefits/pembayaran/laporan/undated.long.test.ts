@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { after, test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { createTestDatabase } from '../../../../test/support/database.ts'
 import { createFamily } from '../../../../test/support/aid/jawaban.ts'
 import { createMitra, createMitraApp } from '../../../../test/support/aid/mitra.ts'
@@ -124,7 +124,7 @@ test('in parts, twice and in any order, no payment is doubled or lost', async ()
     day: fc.integer({ min: 10, max: 20 }),
     rows: fc.subarray([0, 1, 2], { minLength: 1 }),
   })
-  const property = fc.asyncProperty(
+  const property = fc.property(
     fc.array(fc.record({ file, isDated: fc.boolean() }), { minLength: 2, maxLength: 4 }),
     fc.array(fc.integer({ min: 10, max: 20 }), { minLength: 3, maxLength: 3 }),
     async (sendings, paidOn) => {

@@ -93,8 +93,7 @@ interface Asking {
 }
 
 type Putusan =
-  | { ke: 'ditetapkan_daerah' | 'lolos_daerah' }
-  | { ke: 'tidak_ditetapkan_daerah'; alasan: string }
+  { ke: 'ditetapkan_daerah' | 'lolos_daerah' } | { ke: 'tidak_ditetapkan_daerah'; alasan: string }
 
 /** Gives the proposals their result from the list. Who waits for a place or a fact stays open. Returns those that got one. */
 export async function determineUsulanDaerah(

@@ -108,7 +108,7 @@ export function partsOf(count: number): { from: string; to: string | null }[] {
 
 /** Pieces of whole lines, without the last line break. */
 function* split(lines: Buffer): Generator<Buffer> {
-  for (let from = 0; from < lines.length; ) {
+  for (let from = 0; from < lines.length;) {
     const end = lines.indexOf('\n', Math.min(from + PIECE, lines.length - 1))
     yield lines.subarray(from, end)
     from = end + 1

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { Kysely, PostgresDialect, sql } from 'kysely'
 import pg from 'pg'
 import type { DB } from '../../../platform/db/schema/tables.ts'
@@ -103,7 +103,7 @@ const DUE = [
 test('property: the SQL for millions of people gives the same lines as the rule', async () => {
   const seen = new Set<string>()
   await fc.assert(
-    fc.asyncProperty(anyPopulation(), anyCondition(), async (populasi: Populasi, condition) => {
+    fc.property(anyPopulation(), anyCondition(), async (populasi: Populasi, condition) => {
       const expected = determine(populasi, condition)
       for (const { alasan } of expected) seen.add(alasan)
       assert.deepEqual(

@@ -52,7 +52,7 @@ export async function findRoots(act: Act, kode_kabkota: string, records: readonl
 async function followMerges(act: Act, kode_kabkota: string, records: readonly string[]): Promise<Merge[]> {
   const merges: Merge[][] = []
   let asked = new Set<string>()
-  for (let next = new Set(records); next.size > 0; ) {
+  for (let next = new Set(records); next.size > 0;) {
     const outward = await readMerges(act, kode_kabkota, 'individu_id', [...next])
     const inward = await readMerges(act, kode_kabkota, 'individu_id_tujuan', [...next])
     merges.push(outward)

@@ -113,7 +113,7 @@ export class Scanner {
 
   #readLiteral(): Text {
     let read = ''
-    for (let open = 1; this.at < this.text.length; ) {
+    for (let open = 1; this.at < this.text.length;) {
       const escaped = this.match(ESCAPE)?.[1]
       if (escaped !== undefined) {
         read += unescapeOne(escaped)

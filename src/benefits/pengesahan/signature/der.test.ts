@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { LILIS } from '../../../../test/support/aid/pengesahan.ts'
 import { certificateOf, EXAMPLE_ROOT, signBytes } from '../../../demo/simulasi/example-signer.ts'
 import { writeDer } from '../../../platform/lib/codes/write-der.ts'
@@ -8,9 +8,9 @@ import { readDer, readDerList } from './der.ts'
 import { findSignatureFault, keyHashOf } from './signature-fault.ts'
 import { findStampTime } from './time-stamp.ts'
 
-test('a written value reads back unchanged, whatever its length', () => {
+test('a written value reads back unchanged, whatever its length', async () => {
   const lengths = fc.constantFrom(0, 1, 127, 128, 255, 256, 65_535, 65_536)
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(lengths, { maxLength: 4 }), (list) => {
       const parts = list.map((length, n) => writeDer(0x04 + n, Buffer.alloc(length, n)))
       const read = readDerList(readDer(writeDer(0x30, ...parts)).body)
@@ -37,9 +37,9 @@ test('refuses a length that is indefinite, not in its shortest form, or beyond t
     assert.throws(() => readDer(Buffer.from(hex, 'hex')), RangeError, why)
 })
 
-test('any bytes are values that cover them exactly, or no DER', () => {
+test('any bytes are values that cover them exactly, or no DER', async () => {
   const byte = fc.oneof(fc.nat(4), fc.constantFrom(0x30, 0x80, 0x81, 0x82), fc.nat(255))
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(byte, { maxLength: 12 }), (list) => {
       const bytes = Buffer.from(list)
       try {
@@ -59,7 +59,7 @@ test('a signature that is damaged anywhere gets a verdict, and so does its time 
   const whole = signBytes(LILIS, content, undefined, { oleh, at })
   const trust = { roots: [certificateOf(EXAMPLE_ROOT)], sidik_kunci: keyHashOf(certificateOf(LILIS)), at }
   const damage = fc.tuple(fc.noBias(fc.nat(whole.length - 1)), fc.integer({ min: 1, max: 255 }))
-  for (const changes of fc.sample(fc.array(damage, { minLength: 1, maxLength: 2 }), {
+  for (const changes of await fc.sample(fc.array(damage, { minLength: 1, maxLength: 2 }), {
     numRuns: 250,
     seed: 34,
   })) {

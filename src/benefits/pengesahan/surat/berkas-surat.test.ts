@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { readSignedLetter } from './berkas-surat.ts'
 import { scan, sign } from '../../../../test/support/aid/pengesahan.ts'
 import { renderLetter } from '../../../../test/support/citizen/revisions.ts'
@@ -46,8 +46,8 @@ test('refused: another letter, the unsigned letter, and a file with a different 
   assert.equal(faultOf(scan('foto'), original), 'bukan_pdf')
 })
 
-test('one changed byte in the original makes it another letter', () => {
-  fc.assert(
+test('one changed byte in the original makes it another letter', async () => {
+  await fc.assert(
     fc.property(fc.nat(original.length - 6), fc.integer({ min: 1, max: 255 }), (at, flip) => {
       const changed = Buffer.from(signed)
       changed[at + 5] = (changed[at + 5] ?? 0) ^ flip

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { LILIS } from '../../../../test/support/aid/pengesahan.ts'
 import {
   appendField,
@@ -160,13 +160,13 @@ test('objects that the cross-references don’t lead to are refused', async () =
   for (const text of texts) assert.equal(await judge(Buffer.from(text, 'latin1')), 'byterange')
 })
 
-test('a file that is damaged anywhere after the letter gets a verdict', () => {
+test('a file that is damaged anywhere after the letter gets a verdict', async () => {
   const whole = appendList(signed, revocationsOf(ISSUER, false))
   const places = [...whole.keys()].filter(
     (n) => n >= letter.length && !/^[0-9a-f]{24}$/.test(whole.toString('latin1', n, n + 24)),
   )
   const damage = fc.tuple(fc.constantFrom(...places), fc.constantFrom(...Buffer.from('019 /<>[]()%R-\n')))
-  for (const [place, byte] of fc.sample(damage, { numRuns: 200, seed: 37 })) {
+  for (const [place, byte] of await fc.sample(damage, { numRuns: 200, seed: 37 })) {
     const read = readSignedLetter(Buffer.from(whole).fill(byte, place, place + 1), letter)
     assert.ok(
       typeof read === 'string' ? ['byterange', 'diubah'].includes(read) : read.signatures.length === 1,

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { anyKnown } from '../../../../test/support/program/any-known.ts'
 import { type Change, findAdvice, withChanges } from './advice.ts'
 import { answerOf } from './answer.ts'
@@ -24,9 +24,9 @@ function everyChange({ individu, keluarga, anggota }: Known): Change[] {
   )
 }
 
-test('property: the advice puts them into the running, and no single change would where it names two', () => {
+test('property: the advice puts them into the running, and no single change would where it names two', async () => {
   const seen = new Set<string>()
-  fc.assert(
+  await fc.assert(
     fc.property(anyKnown, fc.constantFrom(...PROGRAMS), ({ individu, ...family }, program) => {
       const known = program.isPersonal && individu ? { ...family, individu } : family
       const isIn = (changes: readonly Change[]) =>

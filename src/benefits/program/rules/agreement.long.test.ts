@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { celEnv, isCelError, plan } from '@bufbuild/cel'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { createTestDatabase } from '../../../../test/support/database.ts'
 import { anyKnown, anyRow, codesOf, factsOf, NUMBERS } from '../../../../test/support/program/any-known.ts'
 import type { Subject } from '../../../core/aturan/rules/facts.ts'
@@ -109,7 +109,7 @@ test('property: a rule has one answer, whoever is asked: one by one, SQL, or CEL
     fc.array(anyKnown, { minLength: 20, maxLength: 20 }),
   )
   await fc.assert(
-    fc.asyncProperty(given, async ([rules, families]) => {
+    fc.property(given, async ([rules, families]) => {
       const answers = await askSql(rules, families)
       for (const [n, known] of families.entries())
         for (const [m, cel] of rules.entries()) {
@@ -124,7 +124,7 @@ test('property: a rule has one answer, whoever is asked: one by one, SQL, or CEL
   assert.equal(seen.size, 3)
 })
 
-test('property: whatever a missing fact turns out to be, a yes or no that was given without it stays', () => {
+test('property: whatever a missing fact turns out to be, a yes or no that was given without it stays', async () => {
   const fill = (row: Row, from: Row): Row =>
     Object.fromEntries(Object.entries(row).map(([name, value]) => [name, value ?? from[name] ?? null]))
   const given = fc.tuple(
@@ -133,7 +133,7 @@ test('property: whatever a missing fact turns out to be, a yes or no that was gi
     fc.array(anyRow('individu'), { minLength: 4, maxLength: 4 }),
     anyRow('keluarga', 'hunian'),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(given, ([cel, known, people, home]) => {
       const tree = readRule(cel, OPTIONS)
       const { value } = judge(tree, known)
@@ -146,14 +146,14 @@ test('property: whatever a missing fact turns out to be, a yes or no that was gi
   )
 })
 
-test('property: a birth date that is known only by its year decides nothing that both ages would not', () => {
+test('property: a birth date that is known only by its year decides nothing that both ages would not', async () => {
   const given = fc.tuple(
     anyRule(2, 'individu'),
     anyRow('individu'),
     fc.constantFrom(...NUMBERS),
     fc.boolean(),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(given, ([cel, row, umur, isOlder]) => {
       const tree = readRule(cel, OPTIONS)
       const ask = (individu: Row) =>

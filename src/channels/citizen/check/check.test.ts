@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type TypedCheck, readCheck } from './check.ts'
 
 const sariyem: TypedCheck = {
@@ -49,9 +49,9 @@ test('birth dates at the limits', () => {
   assert.deepEqual(faults({ hari: '22', bulan: '11', tahun: '2026' }), { tanggal_lahir: 'lahirDepan' })
 })
 
-test('any input is either accepted or refused with a reason', () => {
+test('any input is either accepted or refused with a reason', async () => {
   const text = fc.string({ unit: 'binary', maxLength: 30 })
-  fc.assert(
+  await fc.assert(
     fc.property(text, text, text, text, (nama_lengkap, hari, bulan, tahun) => {
       const read = readCheck({ kode_desa: '3201011003', nama_lengkap, hari, bulan, tahun }, TODAY)
       if ('galat' in read) assert.ok(Object.keys(read.galat).length > 0)

@@ -38,7 +38,7 @@ async function openLine(random: () => number) {
     const to = connect(port, '127.0.0.1')
     const fate = random()
     from.pipe(to)
-    to.on('data', (chunk) => {
+    to.on('data', (chunk: Buffer) => {
       if (fate < 0.25) from.destroy()
       else if (fate < 0.5) from.write(chunk.subarray(0, chunk.length / 2), () => from.destroy())
       else from.write(chunk)
@@ -61,7 +61,7 @@ function ask(at: number, request: string): Promise<string | null> {
   return new Promise((resolve) => {
     const socket = connect(at, '127.0.0.1', () => socket.write(request))
     let seen = ''
-    socket.on('data', (chunk) => {
+    socket.on('data', (chunk: Buffer) => {
       seen += chunk.toString('latin1')
     })
     socket.on('error', () => {})

@@ -13,7 +13,7 @@ const SAMPLES_A_MS = 48
 export function readOpusPackets(file: Buffer): Buffer[] {
   const packets: Buffer[] = []
   let begun: Buffer[] = []
-  for (let at = 0; at < file.length; ) {
+  for (let at = 0; at < file.length;) {
     if (file.toString('latin1', at, at + 4) !== MARK) throw new RangeError('not an Ogg page')
     const count = file.readUInt8(at + HEAD_BYTES - 1)
     const lengths = file.subarray(at + HEAD_BYTES, at + HEAD_BYTES + count)

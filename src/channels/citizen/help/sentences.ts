@@ -42,7 +42,7 @@ export function readSpeech(kode: string): Buffer | null {
 
 function openPackets(bytes: Buffer): Buffer[] {
   const packets: Buffer[] = []
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const end = at + 2 + bytes.readUInt16LE(at)
     packets.push(bytes.subarray(at + 2, end))
     at = end

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { createSharedCountsForTest } from '../../../../test/support/citizen/shared-counts.ts'
 import { inflateSync } from 'node:zlib'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { BAHASA } from '../../../platform/lib/words/words.ts'
 import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
 import { CariDesa } from '../../../core/wilayah/village-search.ts'
@@ -39,12 +39,12 @@ function sizesOf(all: string): number[] {
   return [...all.matchAll(/\/\w+ ([\d.]+) Tf/g)].map(([, size = '0']) => Number(size))
 }
 
-test('a number is read from the QR code, from print and from careless typing; a typing error is noticed', () => {
+test('a number is read from the QR code, from print and from careless typing; a typing error is noticed', async () => {
   for (let round = 0; round < 200; round += 1) {
     const nomor = createNomorFormulir()
     for (const typed of [nomor, qrFormulir(nomor), writeNomorFormulir(nomor), ` ${nomor.toLowerCase()} `])
       assert.equal(readNomorFormulir(typed), nomor)
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(10), fc.constantFrom(...'0123456789ABCDEFGHJKMNPQRSTVWXYZ'), (at, letter) => {
         const slip = nomor.slice(0, at) + letter + nomor.slice(at + 1)
         assert.equal(readNomorFormulir(slip), letter === nomor[at] ? nomor : null)

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { PDU } from 'smpp'
 import { withCheck } from '../../../platform/lib/codes/crockford.ts'
 import { BAHASA, wordsIn } from '../../../platform/lib/words/words.ts'
@@ -167,7 +167,7 @@ test('the check needs the whole date, and shows one that it completed', () => {
   }
 })
 
-test('any messages in any form give one SMS or a task, and only a word alone ends the news', () => {
+test('any messages in any form give one SMS or a task, and only a word alone ends the news', async () => {
   const piece = fc.oneof(
     fc.constantFrom(
       ...'stop cek usul lupa nama: sy ? # 17 8 60 1960 thn bulan - / agustus setengah pin 602914 jawa'.split(
@@ -180,7 +180,7 @@ test('any messages in any form give one SMS or a task, and only a word alone end
     .tuple(fc.array(piece, { maxLength: 6 }), fc.constantFrom(' ', '', '-'))
     .map(([all, gap]) => all.join(gap))
   const start = fc.nat(4).map((count) => ['usul', DESA, 'Sariyem', '1950'].slice(0, count))
-  fc.assert(
+  await fc.assert(
     fc.property(start, message, (before, text) => {
       const step = talk(...before, text)
       if ('jawab' in step) assert.ok((countSeptets(step.jawab) ?? Infinity) <= SMS_SEPTETS, step.jawab)
@@ -190,7 +190,7 @@ test('any messages in any form give one SMS or a task, and only a word alone end
   )
 })
 
-test("any parts from an operator give a sender's message or nothing", () => {
+test("any parts from an operator give a sender's message or nothing", async () => {
   const small = fc.option(fc.integer({ min: -1, max: 9 }), { nil: undefined })
   const header = fc.tuple(fc.constantFrom(0, 8, 5), fc.array(fc.nat(4), { maxLength: 6 }))
   const pdu = fc.record({
@@ -207,7 +207,7 @@ test("any parts from an operator give a sender's message or nothing", () => {
     sar_segment_seqnum: small,
   })
   const parts = new SmsParts(() => 0)
-  fc.assert(
+  await fc.assert(
     fc.property(pdu, (one) => {
       const read = parts.read(one as PDU)
       assert.ok(read === null || (/^\d+$/.test(read.nomor) && typeof read.text === 'string'))

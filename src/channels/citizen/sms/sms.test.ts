@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { withCheck } from '../../../platform/lib/codes/crockford.ts'
 import { countSeptets, SMS_SEPTETS } from './gateway/gsm7.ts'
 import { usulan } from '../../../intake/usulan/steps.ts'
@@ -188,7 +188,7 @@ test('STOP ends any conversation; the chosen language stays', () => {
   assert.equal(jawab('help', 'indonesia', 'cek'), sms.mulaiCek)
 })
 
-test('any messages in any order: the answer fits, or there is a task; PINs and NIKs are never repeated', () => {
+test('any messages in any order: the answer fits, or there is a task; PINs and NIKs are never repeated', async () => {
   const word = fc.constantFrom(
     'cek',
     'usul',
@@ -209,7 +209,7 @@ test('any messages in any order: the answer fits, or there is a task; PINs and N
     fc.string({ unit: 'binary', maxLength: 200 }),
     fc.array(word, { maxLength: 4 }).map((words) => words.join('#')),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(message, { minLength: 1, maxLength: 8 }), (texts) => {
       const langkah = talk(...texts)
       if (!('jawab' in langkah)) return

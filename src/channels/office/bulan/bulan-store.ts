@@ -24,14 +24,7 @@ import { isOwnWishSql } from '../../../benefits/pbi/details.ts'
 
 /** Where a case stands on its way through the month. */
 export type Phase =
-  | (typeof UNFINISHED)[number]['name']
-  | 'izin'
-  | 'siap'
-  | 'beku'
-  | 'sah'
-  | 'dikirim'
-  | 'diterima'
-  | 'ditolak'
+  (typeof UNFINISHED)[number]['name'] | 'izin' | 'siap' | 'beku' | 'sah' | 'dikirim' | 'diterima' | 'ditolak'
 
 type Condition = RawBuilder<unknown>
 

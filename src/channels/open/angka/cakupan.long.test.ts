@@ -21,7 +21,7 @@ import { addAngkaRoutes } from './angka-routes.tsx'
 
 const testDb = await createTestDatabase()
 const regency = await createRegency(testDb)
-const people = makePopulation(500, 74)
+const people = await makePopulation(500, 74)
 await storeBnba(regency, people)
 const deps = { publik: testDb.db.publik, wilayah: loadWilayah() }
 const app = createOfficeApp(

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { amountOf, type Component } from './amount.ts'
 
 /** Tries every way of giving each member a component or none. */
@@ -21,7 +21,7 @@ function tryAll(
   return Math.max(tryAll(components, most, others), ...chosen)
 }
 
-test('property: nobody could arrange the members so that the family gets more', () => {
+test('property: nobody could arrange the members so that the family gets more', async () => {
   const component = fc.record({
     jumlah: fc.integer({ min: 1, max: 9 }),
     maks: fc.integer({ min: 1, max: 2 }),
@@ -35,7 +35,7 @@ test('property: nobody could arrange the members so that the family gets more', 
       }),
     ),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(given, ([components, most, members]) => {
       assert.equal(amountOf(components, most, members).dari, tryAll(components, most, members))
     }),

@@ -102,7 +102,7 @@ function compareFact({ name, fact }: FactRef, row: Row, op: Comparison, value: C
   const high = fact.type === 'int' && fact.upTo !== undefined ? (row[fact.upTo] ?? low) : low
   if (op === '==' || op === '!=') {
     const isSame = low === value && high === value
-    const isOther = low === high ? low !== value : low > value || high < value
+    const isOther = low === high ? low !== value : Number(low) > Number(value) || Number(high) < Number(value)
     return isSame || isOther ? isSame === (op === '==') : null
   }
   const [first, last] = [low, high].map((one) => compareNumbers(Number(one), op, Number(value)))

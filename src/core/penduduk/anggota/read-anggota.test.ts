@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { tellHubungan } from '../keluarga/keluarga.ts'
 import { readAnggota, readAnggotaLines } from './read-anggota.ts'
 import { sayAnggota } from './say-anggota.ts'
@@ -107,12 +107,12 @@ test('what is unclear is asked, the dead are no members, and a story is a note',
   })
 })
 
-test('any text gives members with a name and a past date', () => {
+test('any text gives members with a name and a past date', async () => {
   const piece = fc.oneof(
     fc.constantFrom(...'Siti anak 8 17 2015 tahun bulan , - \n alm. kelas setengah ( /'.split(' ')),
     fc.string({ unit: 'binary', maxLength: 4 }),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(piece, { maxLength: 12 }), (pieces) => {
       for (const { nama_lengkap, tanggal_lahir } of readAnggota(pieces.join(' '), TODAY)) {
         assert.match(nama_lengkap, /^\p{L}\D*$/u)

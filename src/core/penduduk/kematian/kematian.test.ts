@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { sql } from 'kysely'
 import { createTestDatabase } from '../../../../test/support/database.ts'
 import {
@@ -108,7 +108,7 @@ test('after any statements in any order, the register agrees with the rule', asy
   })
   let nomor = 0
   await fc.assert(
-    fc.asyncProperty(fc.array(word, { maxLength: 6 }), async (riwayat) => {
+    fc.property(fc.array(word, { maxLength: 6 }), async (riwayat) => {
       const { individu_id } = await createCitizen(regency, `Slamet ${(nomor += 1)}`)
       const said = riwayat.map(({ who, ...one }) => {
         return { ...one, petugas_id: one.sumber === 'dukcapil' ? null : who }

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { createKeystoreForTest } from '../../../../test/support/keystore.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { openRentan, openRuleFacts, sealRentan } from './rentan.ts'
@@ -18,13 +18,13 @@ test('everybody’s value looks alike, and the same facts never give the same va
   assert.equal(new Set(sealed.map((one) => one.toString('hex'))).size, 4)
 })
 
-test('what was sealed comes back for exactly the people with a disability or a pregnancy', () => {
+test('what was sealed comes back for exactly the people with a disability or a pregnancy', async () => {
   const day = fc.date({ min: new Date('2022-01-01'), max: new Date('2100-01-01'), noInvalidDate: true })
   const person = fc.record({
     disabilitas: fc.constantFrom(null, [], ['melihat'], ['fisik', 'mental']),
     hamil_sampai: fc.option(day.map((one) => one.toISOString().slice(0, 10))),
   })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(person), (people) => {
       const named = people.map((one, n) => ({ individu_id: id(String(n)), ...one }))
       const rows = named.map((one) => row(one.individu_id, sealRentan(keystore, one)))

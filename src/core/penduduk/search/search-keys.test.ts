@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { normalizeNama } from '../../../platform/lib/text/name.ts'
 import { kunciCari, kunciOf, readWords } from './search-keys.ts'
 
@@ -66,8 +66,8 @@ test('keys depend on the place: another regency, or another village if villages 
 
 const word = fc.stringMatching(/^[bcdfgklmnprstw][aiueo][a-z]{1,7}$/)
 
-test('any two words of a name find it in any order; keys are unique and fit an integer', () => {
-  fc.assert(
+test('any two words of a name find it in any order; keys are unique and fit an integer', async () => {
+  await fc.assert(
     fc.property(fc.uniqueArray(word, { minLength: 2, maxLength: 5 }), fc.nat(), fc.nat(), (words, i, j) => {
       const norm = normalizeNama(words.join(' '))
       fc.pre(norm.tokens.length >= 2)

@@ -9,10 +9,7 @@ import type { Step } from '../steps.ts'
  * - `final`: not at all. The text `koreksi.<final>` says why, and `koreksi.<final>.lalu` what can be done instead.
  */
 export type Correction =
-  | 'takeBack'
-  | 'again'
-  | { readonly by: string; readonly text?: string }
-  | { readonly final: string }
+  'takeBack' | 'again' | { readonly by: string; readonly text?: string } | { readonly final: string }
 
 /** The same for an act on a case, whose steps may differ in it. */
 export type CaseCorrection = Correction | ((step: Pick<Step, 'jalur' | 'dari' | 'ke'>) => Correction)

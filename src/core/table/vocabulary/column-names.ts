@@ -39,10 +39,7 @@ export const RECEIVED = 'program_diterima'
 
 /** What a column of any file can be for us. */
 export type Kolom =
-  | Column
-  | (typeof REGISTER_COLUMNS)[number]
-  | (typeof PART_COLUMNS)[number]
-  | typeof RECEIVED
+  Column | (typeof REGISTER_COLUMNS)[number] | (typeof PART_COLUMNS)[number] | typeof RECEIVED
 export const KOLOM: readonly Kolom[] = [...COLUMNS, ...PART_COLUMNS, ...REGISTER_COLUMNS, RECEIVED]
 
 /** Several columns of a file may say these, and all are read: BPNT beside Sembako, one column for each difficulty. */

@@ -69,7 +69,7 @@ export class Officer {
   /** The cases of a kind with this status that wait for this officer, earliest due date first. */
   async list(jenis: string, status: string): Promise<WaitingCase[]> {
     const found: WaitingCase[] = []
-    for (let after: string | null = ''; after !== null; ) {
+    for (let after: string | null = ''; after !== null;) {
       const query = new URLSearchParams({ status, ...(after && { sesudah: after }) })
       const page: { perkara: WaitingCase[]; sesudah: string | null } = await this.#json(
         `/api/v1/${jenis}?${query}`,

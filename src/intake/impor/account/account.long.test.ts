@@ -3,7 +3,7 @@ import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after, test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { berkas, createDesk } from '../../../../test/support/files/berkas.ts'
 import {
   CILEUNYI_WETAN,
@@ -66,7 +66,7 @@ const KINDS = [
 
 test('rows in = rows stored + rows named, whatever stands between the people; and --uji says the same before', async () => {
   const sheet = fc.array(fc.constantFrom(...KINDS), { maxLength: 12 })
-  const property = fc.asyncProperty(fc.array(sheet, { minLength: 1, maxLength: 3 }), async (drawn) => {
+  const property = fc.property(fc.array(sheet, { minLength: 1, maxLength: 3 }), async (drawn) => {
     const kinds = drawn.map((own) => ['judul', 'orang', ...own] as const)
     const sheets = kinds.map((own) => {
       const first = { ...inventFamilies(1)[0]?.[0], status_dasar: 'hidup' }
@@ -144,7 +144,9 @@ test('a name that the register can’t hold refuses the file in --uji as in stor
       assert.equal(kode_keluar, 2)
       assert.match(text, /melewati batas[^\n]*baris 2/)
     }
-  const letters = fc.sample(fc.stringMatching(/^[a-zé一-龥]$/u), { seed: 1, numRuns: 32_000 }).join('')
+  const letters = (await fc.sample(fc.stringMatching(/^[a-zé一-龥]$/u), { seed: 1, numRuns: 32_000 })).join(
+    '',
+  )
   const long = Object.fromEntries(
     COLUMNS.map((kolom) => [kolom, kolom === 'nama_lengkap' ? letters.slice(0, 500) : letters]),
   )

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { strictNama } from '../../../platform/lib/text/strict-name.ts'
 import { barisReader } from '../read/row.ts'
 import { checkBaris, isNamaFaulty } from './check-row.ts'
@@ -147,7 +147,7 @@ const headArb: fc.Arbitrary<Heads> = fc.array(
 
 test('the file-wide rules give the same result as the simple version, with an empty register', async () => {
   await fc.assert(
-    fc.asyncProperty(fc.array(rowArb, { maxLength: 25 }), async (rows) => {
+    fc.property(fc.array(rowArb, { maxLength: 25 }), async (rows) => {
       assert.deepEqual(await check(rows, NOTHING_STORED), naive(rows, { nik: [], kepala: [] }))
     }),
     { numRuns: 1_500 },
@@ -156,7 +156,7 @@ test('the file-wide rules give the same result as the simple version, with an em
 
 test('they also do with people and families in the register', async () => {
   await fc.assert(
-    fc.asyncProperty(fc.array(rowArb, { maxLength: 12 }), nikArb, headArb, async (rows, nik, kepala) => {
+    fc.property(fc.array(rowArb, { maxLength: 12 }), nikArb, headArb, async (rows, nik, kepala) => {
       const stored: Stored = {
         findByNik: async () => byKey(nik),
         findHeads: async () => byKey(kepala),

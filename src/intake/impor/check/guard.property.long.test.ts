@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { createDesk } from '../../../../test/support/files/berkas.ts'
 import {
   CILEUNYI_WETAN,
@@ -63,7 +63,7 @@ test('whatever columns are renamed or added, no aid stops, nobody dies and nobod
     known.flat().map(() => ['PKH']),
   )
   const ends = { selesai: 0, disusun: 0 }
-  const property = fc.asyncProperty(CHANGE, async ({ door, isPage, renamed, added, remark }) => {
+  const property = fc.property(CHANGE, async ({ door, isPage, renamed, added, remark }) => {
     const head = [...HEAD, remark[0]]
     const rows = ROWS.map((row, n) => [...row, n === ROWS.length - 1 ? remark[1] : ''])
     for (const [at, judul] of renamed) head[at] = judul

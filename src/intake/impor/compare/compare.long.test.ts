@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { after, test } from 'node:test'
 import { parse } from 'csv-parse/sync'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { textOf } from '../../../../test/support/files/berkas-doors.ts'
 import {
   appointSecondAdmin,
@@ -232,7 +232,7 @@ test('an export with random life events and misspellings gives exactly those dif
     slips: fc.tuple(slip, slip, slip, slip),
     hasBaby: fc.boolean(),
   })
-  const property = fc.asyncProperty(fc.array(family, { minLength: 4, maxLength: 4 }), async (families) => {
+  const property = fc.property(fc.array(family, { minLength: 4, maxLength: 4 }), async (families) => {
     const before = await settle(families.length + 1)
     const desa = villages.pop() ?? ''
     const [truth, file] = [before.slice(0, 4), before.slice(0, 4)]

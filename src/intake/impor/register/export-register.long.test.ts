@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { createTestDatabase } from '../../../../test/support/database.ts'
 import { createImporClient, fieldsOf, fileForm } from '../../../../test/support/files/impor.ts'
 import { act, createRegency, DESA } from '../../../../test/support/regency.ts'
@@ -86,7 +86,7 @@ const person = fc.record({
 })
 
 test('a village that was copied out and brought in elsewhere has the same people, in every format', async () => {
-  const people = fc.sample(person, { seed: 16, numRuns: 150 })
+  const people = await fc.sample(person, { seed: 16, numRuns: 150 })
   const rows = people.map(({ nama, hasNik, lahir, rest: [sex, ibu, ...codes], alamat, aid }, n) => [
     ...[
       sixteen(3 + n - (n % 3)),

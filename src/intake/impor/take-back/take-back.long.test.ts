@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { after, test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { sql } from 'kysely'
 import { createTestDatabase } from '../../../../test/support/database.ts'
 import { fillForm } from '../../../../test/support/acts/forms.ts'
@@ -115,7 +115,7 @@ const drawnRows = fc.uniqueArray(
 )
 
 test('after a register is taken back, every fact reads as before it', async () => {
-  const samples = fc.sample(fc.tuple(drawnRows, drawnRows), { seed: 46, numRuns: 6 })
+  const samples = await fc.sample(fc.tuple(drawnRows, drawnRows), { seed: 46, numRuns: 6 })
   for (const [run, drawn] of samples.entries()) {
     const [earlier = [], wrong = []] = drawn.map((list) =>
       list.map(

@@ -25,7 +25,7 @@ export async function run({ config, switches }: CommandInput): Promise<void> {
   const sistem = sistemOf(config)
   const moveAll = async (apa: string, move: (act: Act, after: string | null) => Promise<Reindexed>) => {
     let total = 0
-    for (let last: string | null = null; ; ) {
+    for (let last: string | null = null; ;) {
       const step: Reindexed = await runAct(setara, sistem, (act) => move(act, last))
       total += step.jumlah
       if (step.jumlah > 0) console.error(`${formatAngka('id', total)} ${apa} sudah pindah`)

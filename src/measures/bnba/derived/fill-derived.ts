@@ -27,7 +27,7 @@ export function rebuild(act: Act, kode_kabkota: string): Promise<string[]> {
   return withListed(act, { dilindungi: false }, async () => {
     await recordRebuild(act, kode_kabkota)
     const differing: string[][] = []
-    for (let rest = stretchOf(kode_kabkota); rest.from <= rest.to; ) {
+    for (let rest = stretchOf(kode_kabkota); rest.from <= rest.to;) {
       const stretch = await cutStretch(act, rest, BATCH)
       const circle = await findCircle(act, stretch, { dilindungi: false })
       const derived = await deriveStored(act, { circle, stretch })

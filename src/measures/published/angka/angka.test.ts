@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {
   ALASAN,
   type MonthCounts,
@@ -101,14 +101,14 @@ test('a share of counts is one number only where rounding cannot move it by more
   assert.deepEqual(shareIn({ penduduk: 200 }, registered), { nilai: null, bawah: 0, atas: 9 })
 })
 
-test('for any counts: all that is published are whole tens, so neither a sum nor a later month tells a smaller number', () => {
+test('for any counts: all that is published are whole tens, so neither a sum nor a later month tells a smaller number', async () => {
   const counts = fc.record({
     kode: fc.integer({ min: 1101, max: 1304 }),
     masuk: fc.nat(60),
     tidak: fc.dictionary(fc.constantFrom(...ALASAN), fc.nat(30)),
     aid: fc.array(fc.nat(40), { maxLength: 5 }),
   })
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.uniqueArray(counts, { selector: ({ kode }) => kode, minLength: 1, maxLength: 8 }),
       (list) => {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { judgeChange } from '../../indikator/change.ts'
 import { corongOf, nilaiOf } from '../../indikator/find-indikator.ts'
 import { type KodeIndikator, STAGE_CODES } from '../../indikator/indikator.ts'
@@ -50,10 +50,10 @@ test('a gap needs two points between the ranges', () => {
   assert.equal(gapOf(side(10, 60), side(30, 31)), null)
 })
 
-test('whatever the exact counts are, a claimed gap or change is true of them, by at least the claimed points', () => {
+test('whatever the exact counts are, a claimed gap or change is true of them, by at least the claimed points', async () => {
   const counts = fc.integer({ min: 10, max: 600 }).chain((dari) => fc.tuple(fc.nat(dari), fc.constant(dari)))
   let claims = 0
-  fc.assert(
+  await fc.assert(
     fc.property(counts, counts, (one, other) => {
       const points = 100 * (other[0] / other[1] - one[0] / one[1])
       const gaps = findRegencyGaps([figure(...one), figure(...other, { kode_wilayah: '3301' })])

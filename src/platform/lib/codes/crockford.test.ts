@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {
   checkCharacter,
   createCode,
@@ -30,8 +30,8 @@ test("Crockford's published check symbols", () => {
   assert.equal(checkCharacter('14'), 'U') // 36
 })
 
-test('detects every single wrong character and every swap of neighbours', () => {
-  fc.assert(
+test('detects every single wrong character and every swap of neighbours', async () => {
+  await fc.assert(
     fc.property(body, fc.nat({ max: 9 }), fc.constantFrom(...DIGITS), (text, at, other) => {
       const whole = withCheck(text)
       if (other !== text[at]) {

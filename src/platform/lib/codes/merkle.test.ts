@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { leafHash, merkleRoot } from './merkle.ts'
 
 // Published test tree of Certificate Transparency (reference implementations of RFC 6962 and 9162).
@@ -38,9 +38,9 @@ test('the root of an empty tree is the hash of no bytes', () => {
   assert.equal(merkleRoot([]).toString('hex'), empty)
 })
 
-test('a different order, a missing leaf or a changed leaf gives a different root', () => {
+test('a different order, a missing leaf or a changed leaf gives a different root', async () => {
   const bytes = fc.uniqueArray(fc.string(), { minLength: 2, maxLength: 40 })
-  fc.assert(
+  await fc.assert(
     fc.property(bytes, fc.nat(), (texts, pick) => {
       const leaves = texts.map((text) => leafHash(text))
       const root = merkleRoot(leaves).toString('hex')

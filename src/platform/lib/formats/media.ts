@@ -86,7 +86,7 @@ const MOST_PARENTS = 16
 /** A box that is cut off ends with the file. */
 function listBoxes(bytes: Buffer): Box[] {
   const boxes: Box[] = []
-  for (let at = 0; at + 8 <= bytes.length && boxes.length < MOST_BOXES; ) {
+  for (let at = 0; at + 8 <= bytes.length && boxes.length < MOST_BOXES;) {
     const short = bytes.readUInt32BE(at)
     const isLong = short === 1 && at + 16 <= bytes.length
     const size = isLong ? Number(bytes.readBigUInt64BE(at + 8)) : short || bytes.length - at

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { normalizeNama, phoneticTokens, sortedNama } from './name.ts'
 import {
   ALIAS,
@@ -159,8 +159,8 @@ const written = fc.oneof(
     .map((parts) => parts.flat().join('')),
 )
 
-test('normalising twice changes nothing', () => {
-  fc.assert(
+test('normalising twice changes nothing', async () => {
+  await fc.assert(
     fc.property(written, (raw) => {
       const { norm } = normalizeNama(raw)
       assert.equal(normalizeNama(norm).norm, norm)
@@ -184,8 +184,8 @@ test('an apostrophe alone is not a name, even where Unicode calls it a letter', 
   for (const mark of ["'", 'ʻ', 'ʼ', '’', '&#39;']) assert.equal(normalizeNama(mark).norm, '')
 })
 
-test('a name with a letter is never empty, has only letters, and each token has a phonetic key', () => {
-  fc.assert(
+test('a name with a letter is never empty, has only letters, and each token has a phonetic key', async () => {
+  await fc.assert(
     fc.property(written, (raw) => {
       const { norm, tokens } = normalizeNama(raw)
       if (/\p{L}/u.test(withoutMarks(raw))) assert.notEqual(norm, '')
@@ -196,8 +196,8 @@ test('a name with a letter is never empty, has only letters, and each token has 
   )
 })
 
-test('case does not matter', () => {
-  fc.assert(
+test('case does not matter', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.constantFrom(...tricky), { minLength: 1, maxLength: 6 }), (parts) => {
       const name = parts.join(' ')
       assert.deepEqual(normalizeNama(name.toUpperCase()), normalizeNama(name))

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { jaroWinkler, osaDistance } from './similar-text.ts'
 
 const bytes = (text: string) => Uint8Array.from(text, (letter) => letter.charCodeAt(0))
@@ -56,8 +56,8 @@ function plainDistance(a: string, b: string): number {
 
 const word = fc.stringMatching(/^[ab]{0,9}$/)
 
-test('the distance equals that of the definition, up to its limit', () => {
-  fc.assert(
+test('the distance equals that of the definition, up to its limit', async () => {
+  await fc.assert(
     fc.property(word, word, fc.constantFrom(1, 2, 3), (a, b, limit) => {
       assert.equal(distance(a, b, limit), Math.min(plainDistance(a, b), limit + 1))
     }),
@@ -65,8 +65,8 @@ test('the distance equals that of the definition, up to its limit', () => {
   )
 })
 
-test('the similarity is from 0 to 1 and the same in both directions', () => {
-  fc.assert(
+test('the similarity is from 0 to 1 and the same in both directions', async () => {
+  await fc.assert(
     fc.property(fc.stringMatching(/^[a-d]{0,12}$/), fc.stringMatching(/^[a-d]{0,12}$/), (a, b) => {
       const value = likeness(a, b)
       assert.ok(value >= 0 && value <= 1)

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { countLetters, strictNama } from './strict-name.ts'
 
 const same = (...names: string[]) => {
@@ -118,8 +118,8 @@ test('word order matters, and BIN, BINTI, R, RA, I, NI, LA are kept', () => {
   differ('Ratna', 'Ratno')
 })
 
-test('the strict form has only letters, and applying it again changes nothing or drops one more title', () => {
-  fc.assert(
+test('the strict form has only letters, and applying it again changes nothing or drops one more title', async () => {
+  await fc.assert(
     fc.property(fc.string(), (name) => {
       assert.match(strictNama(name), /^\p{L}*$/u)
     }),

@@ -142,7 +142,7 @@ function newSpelling(word: string): string {
 function joinInitials(words: Word[]): Word[] {
   if (!words.some((word) => word.text.length === 1)) return words
   const out: Word[] = []
-  for (let i = 0; i < words.length; ) {
+  for (let i = 0; i < words.length;) {
     const run = initialsRun(words, i)
     const part = words.slice(i, i + run)
     const head = part[0]

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { recallOf, twoProportionZ, wilson } from './interval.ts'
 import { type Counts, measure, edgesOf } from './quality.ts'
 import { drawSamples } from './random-pairs.ts'
@@ -134,9 +134,9 @@ test('reports a change when the agreement of a field differs from the training',
   assert.deepEqual(found(14, 15), [], 'too few')
 })
 
-test('a draw returns the requested number, is the same for the same seed in any order, and gives each pair an equal chance', () => {
+test('a draw returns the requested number, is the same for the same seed in any order, and gives each pair an equal chance', async () => {
   const ids = Array.from({ length: 40 }, (_, at) => ({ pasangan_id: `p${at}` }))
-  fc.assert(
+  await fc.assert(
     fc.property(fc.string(), fc.integer({ min: 0, max: 50 }), (benih, n) => {
       const one = drawSamples(ids, n, benih)
       assert.equal(one.length, Math.min(n, 40))

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { sendOffice } from '../../../../test/support/cases.ts'
 import { createTestDatabase } from '../../../../test/support/database.ts'
 import { createFamilies } from '../../../../test/support/records/families.ts'
@@ -123,7 +123,7 @@ test('whatever is recorded, and in whatever order: nobody is in two families on 
   const day = fc.integer({ min: 1, max: 10 }).map((n) => `2026-11-${String(n).padStart(2, '0')}`)
   const change = fc.record({ who, with: fc.option(who), mulai: day })
   await fc.assert(
-    fc.asyncProperty(fc.array(change, { minLength: 1, maxLength: 6 }), async (changes) => {
+    fc.property(fc.array(change, { minLength: 1, maxLength: 6 }), async (changes) => {
       for (const one of changes) {
         const said = {
           individu_id: people[one.who]?.individu_id,

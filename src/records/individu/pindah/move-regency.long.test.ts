@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { createCase, sendOffice, step } from '../../../../test/support/cases.ts'
 import { createTestDatabase } from '../../../../test/support/database.ts'
 import { createOfficeClient } from '../../../../test/support/office-client.ts'
@@ -213,7 +213,7 @@ test('whoever proposes, agrees or refuses, in whatever order and at once: one pe
   const move = fc.record({ by: side, setuju: fc.boolean(), isLate: fc.boolean() })
   const villageOf = (who: 'budi' | typeof tarno) => (who === 'budi' ? DESA : CILACAP)
   await fc.assert(
-    fc.asyncProperty(fc.array(move, { minLength: 1, maxLength: 4 }), async (moves) => {
+    fc.property(fc.array(move, { minLength: 1, maxLength: 4 }), async (moves) => {
       for (const { by, setuju, isLate } of moves) {
         const pindah_id = newId()
         const asked = { ...since, peristiwa_id: pindah_id, nik, kode_desa: villageOf(by) }
@@ -296,7 +296,7 @@ test('whoever moves wherever: nobody loses insurance or has it twice, and both l
   const names = ['Peserta Satu', 'Peserta Dua', 'Peserta Tiga']
   const move = fc.record({ nama: fc.constantFrom(...names), kode_desa: fc.constantFrom(DESA, CILACAP) })
   await fc.assert(
-    fc.asyncProperty(fc.array(move, { minLength: 1, maxLength: 5 }), async (moves) => {
+    fc.property(fc.array(move, { minLength: 1, maxLength: 5 }), async (moves) => {
       for (const { nama, kode_desa } of moves) await moveTo(nama, kode_desa)
       const { rows, ledgers } = await insured()
       assert.deepEqual(

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { MEDAN } from '../../../core/wilayah/medan.ts'
 import { daysOf, effectOfDay, type FamilyState, rankFamilies, visitsFor } from './rank-families.ts'
 
@@ -38,11 +38,11 @@ test('the number of visits for a coverage: one visit more or less is on the othe
   assert.equal(visitsFor([], 100), 0)
 })
 
-test('more coverage never takes fewer visits, and all visits reach everybody', () => {
+test('more coverage never takes fewer visits, and all visits reach everybody', async () => {
   const state = fc
     .record({ people: fc.integer({ min: 1, max: 9 }), stale: fc.nat(9), events: fc.nat(2) })
     .map((one) => ({ ...one, stale: Math.min(one.stale, one.people) }))
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(state, { maxLength: 12 }), fc.nat(100), fc.nat(100), (list, one, other) => {
       const village = list.map((change, n) => family(String(n), change))
       const [low, high] = [Math.min(one, other), Math.max(one, other)]

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { JENIS, type Jenis } from '../columns/field-kinds.ts'
 import { compareCells, createColumn } from '../columns/column-for-test.ts'
 import { Comparator } from './comparators.ts'
@@ -90,8 +90,8 @@ const cell = fc.oneof(
   fc.stringMatching(/^[a-e0-2 .]{0,14}$/),
 )
 
-test('the order of two cells does not matter, a value equals itself, a missing value stays missing', () => {
-  fc.assert(
+test('the order of two cells does not matter, a value equals itself, a missing value stays missing', async () => {
+  await fc.assert(
     fc.property(fc.constantFrom(...JENIS), cell, cell, (jenis, a, b) => {
       assert.equal(compareCells(jenis, a, b), compareCells(jenis, b, a))
       const { ids } = createColumn(jenis, [a, b])

@@ -110,7 +110,7 @@ export function drawRandomPairs(data: DataPadan, count: number): TrainingPairs {
   const random = createRandom(3)
   const [a, b] = [new Int32Array(count), new Int32Array(count)]
   const isLink = data.jenis === 'tautan'
-  for (let i = 0; i < count; ) {
+  for (let i = 0; i < count;) {
     const x = Math.floor(random() * (isLink ? data.batas : data.n))
     const y = isLink
       ? data.batas + Math.floor(random() * (data.n - data.batas))

@@ -73,7 +73,7 @@ export class WorkerPool {
       if (galat === undefined) one?.resolve(hasil as never)
       else one?.reject(galat)
     })
-    worker.on('error', (error) => {
+    worker.on('error', (error: Error) => {
       this.#failure = error
       for (const one of this.#menunggu.values()) one.reject(error)
       this.#menunggu.clear()

@@ -34,12 +34,7 @@ export const COLUMNS = [
 const PEOPLE = ['nama_lengkap', 'nik_pengganti', 'nama_pengganti', 'nik_pengambil', 'nama_pengambil'] as const
 /** `tahap`: the number of a stage, in a file without the month. `tahun`: the year of a period that names none. */
 export type Column =
-  | (typeof COLUMNS)[number]
-  | (typeof PEOPLE)[number]
-  | 'tahap'
-  | 'tahun'
-  | 'no_kk'
-  | 'nomor_rekening'
+  (typeof COLUMNS)[number] | (typeof PEOPLE)[number] | 'tahap' | 'tahun' | 'no_kk' | 'nomor_rekening'
 /** For a failure that has no code. It is stored as `lain`, with these words. */
 export const NOT_DELIVERED = 'Gagal salur'
 /** How banks and programmes head the same columns. */

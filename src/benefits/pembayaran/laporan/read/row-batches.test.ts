@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { RowBatches } from './row-batches.ts'
 
-test('every row comes back once and unchanged, in one batch with the others of its NIK and in their order', () => {
+test('every row comes back once and unchanged, in one batch with the others of its NIK and in their order', async () => {
   const row = fc.tuple(fc.nat(200), fc.string({ unit: 'binary' }))
   const file = fc.array(row, { minLength: 1, maxLength: 700, size: 'max' })
-  fc.assert(
+  await fc.assert(
     fc.property(file, fc.integer({ min: 1, max: 250 }), (cells, size) => {
       const rows = cells.map(([nik, nama], baris) => ({ nik: String(nik || ''), nama, baris }))
       const waiting = new RowBatches<(typeof rows)[number]>(size)

@@ -5,16 +5,7 @@ import type { Bahasa } from '../../../../platform/lib/words/words.ts'
 
 /** What a sender can ask for with a keyword. */
 export type SmsCommand =
-  | 'bantuan'
-  | 'status'
-  | 'cek'
-  | 'cair'
-  | 'usul'
-  | 'rahasia'
-  | 'lupa'
-  | 'stop'
-  | 'bahasa'
-  | 'petugas'
+  'bantuan' | 'status' | 'cek' | 'cair' | 'usul' | 'rahasia' | 'lupa' | 'stop' | 'bahasa' | 'petugas'
 
 /** A recognised keyword: its command, its language (null: any), and the text after it. */
 export interface ReadCommand {

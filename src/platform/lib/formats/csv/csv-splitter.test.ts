@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { parse } from 'csv-parse/sync'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { CsvFault, CsvSplitter } from './csv-splitter.ts'
 
 function split(text: string, delimiter = ',', size = text.length || 1): string[][] {
@@ -46,10 +46,10 @@ test('the error for a quote that is never closed names the row', () => {
   )
 })
 
-test('reads well-formed files like csv-parse does, however they are split into pieces', () => {
+test('reads well-formed files like csv-parse does, however they are split into pieces', async () => {
   const cell = fc.stringMatching(/^[ab",;\n\r 1é]{0,6}$/)
   const table = fc.array(fc.array(cell, { minLength: 2, maxLength: 4 }), { minLength: 1, maxLength: 6 })
-  fc.assert(
+  await fc.assert(
     fc.property(table, fc.constantFrom('\n', '\r\n'), fc.integer({ min: 1, max: 9 }), (rows, eol, size) => {
       const quoted = rows
         .map((cells) => cells.map((text) => `"${text.replaceAll('"', '""')}"`).join(','))

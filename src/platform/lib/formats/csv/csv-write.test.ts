@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { parse } from 'csv-parse/sync'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { csvLine } from './csv-write.ts'
 
 test('a cell that a spreadsheet would run as a formula gets an apostrophe in front', () => {
@@ -21,8 +21,8 @@ test('also where a spreadsheet separates cells with semicolons: there the second
   assert.doesNotMatch(line, /\t@/)
 })
 
-test('written cells read back, one line per record', () => {
-  fc.assert(
+test('written cells read back, one line per record', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.stringMatching(/^[a-z",;= \n-]{0,9}$/), { minLength: 1 }), (cells) => {
       const line = csvLine(cells)
       assert.equal(line.indexOf('\n'), line.length - 1)

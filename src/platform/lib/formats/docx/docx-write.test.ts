@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { readDocx } from '../../../../../test/support/files/docx-text.ts'
 import { inDemo } from '../demo-mark.ts'
 import { writeDocx } from './docx-write.ts'
@@ -15,7 +15,7 @@ test('markup and field codes stay text, and control characters are dropped', asy
 
 test('any text gives a well-formed file', async () => {
   const isRead = async (text: string): Promise<boolean> => (await print(text)).endsWith('Halaman 1')
-  await fc.assert(fc.asyncProperty(fc.string({ unit: 'binary' }), isRead), { seed: 1, numRuns: 20 })
+  await fc.assert(fc.property(fc.string({ unit: 'binary' }), isRead), { seed: 1, numRuns: 20 })
 })
 
 test('a demo’s file says so in its footer', async () => {

@@ -32,7 +32,7 @@ export function findStruckCells(stream: Buffer): ReadonlySet<string>[] {
 
 /** From `start` to the end of its part: the workbook's own records, or a sheet's. */
 function* readRecords(stream: Buffer, start: number): Generator<{ type: number; data: Buffer }> {
-  for (let at = start; at + 4 <= stream.length && stream.readUInt16LE(at) !== END; ) {
+  for (let at = start; at + 4 <= stream.length && stream.readUInt16LE(at) !== END;) {
     const end = at + 4 + stream.readUInt16LE(at + 2)
     yield { type: stream.readUInt16LE(at), data: stream.subarray(at + 4, end) }
     at = end

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { buffer } from 'node:stream/consumers'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { readDateCell, readMonthCell, readNumberCell } from './cell-values.ts'
 import type { FileRecord } from '../csv/csv-file.ts'
 import { explainFault } from './table-fault.ts'
@@ -82,7 +82,7 @@ async function outcomeOf(bytes: Buffer): Promise<string> {
 
 async function fuzz(numRuns: number, make: (list: Edit[], pick: number) => Buffer): Promise<void> {
   const outcomes = new Set<string>()
-  const property = fc.asyncProperty(
+  const property = fc.property(
     edits,
     fc.nat(),
     async (list, pick) => void outcomes.add(await outcomeOf(make(list, pick))),
