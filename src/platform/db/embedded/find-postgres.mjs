@@ -1,6 +1,6 @@
 // Plain JavaScript, because bin/setup.mjs needs it before Node 26 is there.
 import { spawnSync } from 'node:child_process'
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync, realpathSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 
 /** The oldest PostgreSQL that knows all that the migrations use. */
@@ -25,10 +25,12 @@ const PACKAGED = [
  */
 export function findPostgres(wanted) {
   let newest = null
-  for (const bin of [dirname(process.execPath), '', ...packaged()]) {
-    const { stdout } = spawnSync(join(bin, PROGRAM), ['--version'], { encoding: 'utf8', cwd: '/' })
+  for (const folder of [dirname(process.execPath), '', ...packaged()]) {
+    const { stdout } = spawnSync(join(folder, PROGRAM), ['--version'], { encoding: 'utf8', cwd: '/' })
     const major = /\) (\d+)/.exec(stdout ?? '')?.[1]
     if (major === undefined || Number(major) < OLDEST) continue
+    // a folder such as /usr/local/bin may have links to some of the programs only
+    const bin = folder && dirname(realpathSync(join(folder, PROGRAM)))
     if (major === wanted) return { bin, major }
     if (newest === null || Number(major) > Number(newest.major)) newest = { bin, major }
   }
