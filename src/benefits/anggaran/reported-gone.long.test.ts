@@ -135,7 +135,7 @@ test('one report of a death marks him on every page and on the sheet, until some
   await tell(karto)
   const mark = /Karto (?:(?!Sari).)*Dilaporkan meninggal, menunggu dipastikan petugas kedua/
   assert.match(await read('rina', pageOf(made)), mark)
-  assert.match(await read('rina', pageOf(made)), /1 penerima dilaporkan meninggal atau pindah/)
+  assert.match(await read('rina', pageOf(made)), /1 penerima mungkin meninggal atau pindah/)
   const sheet = await readSheet('rina', made)
   assert.match(sheet, mark)
   assert.match(sheet, /Untuk diserahkan: 2 bantuan, Rp600\.000/)
