@@ -4446,7 +4446,14 @@ create table pembayaran (
   bulan_disangkal text[],
   disangkal_pada timestamptz,
   tanggal_ragu text,
+  arti text,
+  arti_tanda uuid,
+  kata_id uuid,
   primary key (pembayaran_id, kode_kabkota),
+  constraint pembayaran_arti check ((((arti is null) = (arti_tanda is null)) and ((arti is not null)
+      or (kata_id is null)) and ((arti is null) or ((keadaan = 'lain')
+      and (arti = any (array['diproses', 'gagal', 'tertahan', 'tidak_diambil', 'kartu', 'dikeluarkan', 'tanpa_jumlah',
+      'tak_dikenal'])))))) not valid,
   constraint pembayaran_berlaku check (((batal_id is null) or (not berlaku))) not valid,
   constraint pembayaran_bulan check (((jumlah_bulan >= 1) and (jumlah_bulan <= 12))) not valid,
   constraint pembayaran_ditandai check ((ditandai = any (array['pengambil_lain', 'pengganti', 'ralat', 'nama_lain',
@@ -4472,17 +4479,23 @@ create table pembayaran (
 );
 create index pembayaran_berkas_id on pembayaran (berkas_id);
 create index pembayaran_diubah on pembayaran (kode_kabkota) where ((not berlaku) or (meralat is not null));
+create index pembayaran_gagal on pembayaran (kode_kabkota) where ((arti = 'gagal')
+    and (coalesce(putusan_susulan, 'menunggu') = 'menunggu'));
 create index pembayaran_individu_id on pembayaran (individu_id, tanggal) where (individu_id is not null);
 create index pembayaran_kabar on pembayaran (coalesce(disebut_id, individu_id))
     where (keadaan = any (array['exclude_meninggal', 'lain']));
+create index pembayaran_kata_id on pembayaran (kode_kabkota, kata_id) where (kata_id is not null);
 create index pembayaran_keluarga_id on pembayaran (keluarga_id, tanggal) where (keluarga_id is not null);
 create index pembayaran_menunggu on pembayaran (kode_kabkota) where ((putusan_susulan = 'menunggu')
     and (keadaan = any (array['gagal_omspan', 'dikembalikan'])));
 create index pembayaran_periode on pembayaran (program, periode, kode_kabkota);
 create index pembayaran_polos on pembayaran (kode_kabkota) where (kata_pengirim <> '[terkunci]');
 create index pembayaran_rentang on pembayaran (program, kode_kabkota, periode, jumlah_bulan) where (jumlah_bulan > 1);
+create index pembayaran_tanpa_arti on pembayaran (kode_kabkota) where ((keadaan = 'lain') and (arti is null));
 create policy baca on pembayaran for select using (dalam_lingkup(kode_kabkota, null) and dalam_program(program)
     and likely((berlaku or dengan_batal())) and segel_tampak(segel));
+create policy beri_arti on pembayaran for update to setara_pekerja using (dalam_lingkup(kode_kabkota, null)
+    and (peran_sesi() = 'sistem') and (keadaan = 'lain'));
 create policy buat on pembayaran for insert with check (dalam_lingkup(kode_kabkota, null)
     and (peran_sesi() = any (array['admin_kabkota', 'kepala_opd', 'pusdatin', 'pemilik_program', 'mitra']))
       and dalam_program(program) and baru_saja(waktu));
@@ -4491,14 +4504,15 @@ create policy buat_tunai on pembayaran for insert with check (dalam_lingkup(kode
       and program_desa_sesi(program, kode_kabkota))));
 create policy hapus_orang on pembayaran for update to setara_pekerja using menghapus();
 create policy putus on pembayaran for update to setara_petugas using (dalam_lingkup(kode_kabkota, null)
-    and (peran_sesi() = 'verifikator') and (putusan_susulan = 'menunggu')) with check (putusan_susulan <> 'menunggu');
+    and (peran_sesi() = 'verifikator') and (coalesce(putusan_susulan,
+      case when (arti = 'gagal') then 'menunggu' else null end) = 'menunggu')) with check (putusan_susulan <> 'menunggu');
 create policy ralat on pembayaran for update using (dalam_lingkup(kode_kabkota, null) and dalam_program(program)
     and dengan_batal() and diakui_sesi() and ((peran_sesi() = any (array['admin_kabkota', 'kepala_opd', 'verifikator',
       'pusdatin', 'pemilik_program'])) or ((peran_sesi() = 'mitra') and (mitra_id = mitra_sesi()))
       or ((peran_sesi() = any (array['operator_desa', 'camat'])) and program_desa_sesi(program, kode_kabkota))));
 grant update (berlaku) on pembayaran to setara_nasional;
 grant insert, select on pembayaran to setara_nasional, setara_pekerja, setara_petugas;
-grant update (kata_pengirim, berlaku, kata_pengirim_enc) on pembayaran to setara_pekerja;
+grant update (kata_pengirim, berlaku, kata_pengirim_enc, arti, arti_tanda, kata_id) on pembayaran to setara_pekerja;
 grant update (putusan_susulan, batal_id, berlaku, diputus_pada, bulan_diakui, bulan_disangkal,
     disangkal_pada) on pembayaran to setara_petugas;
 
@@ -8069,6 +8083,24 @@ create table rilis (
   dihitung timestamptz default now() not null,
   primary key (versi, migrasi)
 );
+
+create table pembayaran_kata (
+  kata_id uuid not null,
+  petugas_id uuid not null,
+  tanda uuid not null,
+  waktu timestamptz default jam() not null,
+  nomor integer not null,
+  arti text not null,
+  kode_kabkota text not null,
+  primary key (kata_id, nomor, kode_kabkota),
+  check ((arti = any (array['dibayar', 'diproses', 'gagal', 'tidak_diambil', 'dikeluarkan', 'tak_dikenal']))),
+  check (nomor > 0)
+);
+create policy baca on pembayaran_kata for select using dalam_lingkup(kode_kabkota, null);
+create policy buat on pembayaran_kata for insert with check (dalam_lingkup(kode_kabkota, null)
+    and (petugas_id = petugas_sesi()) and (peran_sesi() = 'kepala_opd') and diakui_sesi() and baru_saja(waktu));
+grant select on pembayaran_kata to setara_nasional, setara_pekerja, setara_petugas;
+grant insert on pembayaran_kata to setara_petugas;
 
 create or replace function sebar(tabel regclass, kolom text default null) returns void language plpgsql as $$
 begin

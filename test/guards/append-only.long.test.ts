@@ -195,7 +195,7 @@ const CHANGEABLE = [
   'update pbi_tempat', // who has the place
   'update pelayanan', // whom it is about, once
   'update pemadanan_putaran', // its cursor
-  'update pembayaran', // a text about somebody who is erased; the head's decision on a failure, once; whether it counts
+  'update pembayaran', // a text about somebody who is erased; the head's decision on a failure, once; whether it counts; its meaning
   'update pembayaran_batal', // a text about somebody who is erased
   'update pembayaran_lepas', // why it no longer counts
   'update pembayaran_putusan', // a text about somebody who is erased, by setara_pekerja

@@ -1,11 +1,11 @@
 import type { Anggaran } from '../../core/kepesertaan/anggaran.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import {
-  FAILED,
   isFoundShort,
   type Keluar,
   type Line,
-  saysRefused,
+  meansFailed,
+  meansUncollected,
   type StoredReport,
 } from '../pembayaran/public.ts'
 
@@ -20,10 +20,7 @@ export function findFailure(
   // late news of the attempt before says nothing about this one
   if (last && (report.waktu < last.waktu || (last.laporan_id && report.tanggal < dateOf(last.waktu))))
     return undefined
-  const { keadaan, kata_pengirim } = report
   // a transfer that nobody has withdrawn lies in the payee's account
-  const isUncollected = lewat === 'tunai' && keadaan === 'tidak_transaksi'
-  return isFoundShort(report) || FAILED.includes(keadaan) || isUncollected || saysRefused(kata_pengirim ?? '')
-    ? report
-    : undefined
+  const isUncollected = lewat === 'tunai' && meansUncollected(report)
+  return isFoundShort(report) || meansFailed(report) || isUncollected ? report : undefined
 }

@@ -30,12 +30,15 @@ import { chooseMitra } from '../mitra/look-mitra.ts'
 import { announceJadwal, withdrawJadwal } from './jadwal/announce-jadwal.ts'
 import { JADWAL_JOB, runJadwal } from './jadwal/tell-jadwal.ts'
 import { deferredWork } from './outage/deferred-work.ts'
+import { explainKeadaan, statusWordWork } from './meaning/ask-meaning.ts'
+import { giveMeanings, MEANING_JOB } from './meaning/give-meanings.ts'
 
 export const feature: Feature<unknown, { findMitra: FindMitra; office: PageDeps }> = {
   acts: [
     recordPembayaran,
     reverseLaporan,
     restoreLaporan,
+    explainKeadaan,
     takePenerima,
     withdrawPerintah,
     reassignPerintah,
@@ -54,6 +57,7 @@ export const feature: Feature<unknown, { findMitra: FindMitra; office: PageDeps 
     untakenWork,
     deferredWork,
     sharedListWork,
+    statusWordWork,
     sealedPayeeWork,
     ...ARREARS_WORK,
     ...CATATAN_WORK,
@@ -100,6 +104,12 @@ export const feature: Feature<unknown, { findMitra: FindMitra; office: PageDeps 
       about: 'Reconciles each period whose lists, payment reports or people have changed.',
       cron: '20 19 * * *',
       run: (isi) => runRecount(deps, sistem, isi),
+    },
+    [MEANING_JOB]: {
+      about: 'Gives stored payment reports the meaning of their status, or the one that the head has said.',
+      atStart: true,
+      cron: '10 19 * * *',
+      run: () => giveMeanings(deps, sistem),
     },
     [ADOPT_JOB]: {
       about: 'Writes the payment orders of lists that an earlier release has sent.',

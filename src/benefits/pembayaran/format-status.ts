@@ -1,19 +1,19 @@
 import { say } from '../../platform/lib/language.ts'
 import { formatTanggal } from '../../core/periode/calendar.ts'
-import { BUT_ZERO, PASSED_ON, saysCardKept, saysPaid, tellKeadaan } from './keadaan.ts'
+import { BUT_ZERO, PASSED_ON, tellKeadaan } from './keadaan.ts'
 import type { PaymentRow } from './laporan/payment-row.ts'
-import { saysFailed } from './laporan/read/read-remarks.ts'
+import { meaningOfReport } from './meaning/meaning.ts'
 
 /** A report's status for officers. The sender's own words never stand alone where they could pass for a payment. */
-export function formatStatus({
-  keadaan,
-  kata_pengirim: kata,
-}: Pick<PaymentRow, 'keadaan' | 'kata_pengirim'>): string {
+export function formatStatus(report: Pick<PaymentRow, 'keadaan' | 'arti' | 'kata_pengirim'>): string {
+  const { keadaan, kata_pengirim: kata } = report
   if (kata === null) return tellKeadaan(keadaan)
   if (kata.endsWith(BUT_ZERO)) return say('lihat_pembayaran.nol', { kata: kata.replace(BUT_ZERO, '') })
-  if (saysPaid(kata)) return say('lihat_pembayaran.tanpa_jumlah', { kata })
-  const isUnpaid = kata === PASSED_ON || saysCardKept(kata) || saysFailed(kata)
-  return isUnpaid ? kata : say('lihat_pembayaran.tak_dikenal', { kata })
+  const meaning = meaningOfReport(report)
+  if (meaning === 'tanpa_jumlah') return say('lihat_pembayaran.tanpa_jumlah', { kata })
+  return meaning === 'tak_dikenal' && kata !== PASSED_ON
+    ? say('lihat_pembayaran.tak_dikenal', { kata })
+    : kata
 }
 
 /** A report's day for officers. The day that stands in for a placeholder is never shown. */

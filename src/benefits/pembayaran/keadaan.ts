@@ -39,8 +39,6 @@ interface Keadaan {
 }
 
 export type KodeKeadaan = keyof typeof KEADAAN
-/** Reports that the money did not reach the payee. */
-export const FAILED: readonly KodeKeadaan[] = ['gagal_omspan', 'dikembalikan']
 
 export const KEADAAN_CODES = Object.keys(KEADAAN) as KodeKeadaan[]
 /** The statuses that we know. */
@@ -48,31 +46,7 @@ export const CODES = KEADAAN_CODES.filter((kode) => kode !== 'lain')
 
 /** A status by our code or by its name in SIKS-NG, however it is spaced and capitalised. */
 export function findKeadaan(text: string): KodeKeadaan | undefined {
-  return BY_NAME.get(flat(text))
-}
-
-const PAID =
-  /^((sudah|sdh|telah|berhasil|sukses)_(di)?(salur|cair|bayar|transaksi|ambil)(kan)?|(sudah_|telah_)?ter(salur(kan)?|bayar(kan)?)|disalurkan|dibayarkan|dicairkan|cair|lunas)$/
-
-/** How banks and the post say that the money was paid: SUDAH SALUR, TERSALURKAN. It counts only with an amount. */
-export function saysPaid(text: string): boolean {
-  return PAID.test(flat(text))
-}
-
-const TRANSFERRED =
-  /^((transfer|transaksi|transaction)_)?(berhasil|sukses|success(ful)?|succeeded|completed|executed_successfully)(_di(transfer|kirim|kreditkan))?$/
-
-/** It means "paid" only beside an ordered transfer: in a national list, an account may have been opened. */
-export function saysTransferred(text: string): boolean {
-  return TRANSFERRED.test(flat(text))
-}
-
-const REFUSED =
-  /^(((transfer|transaksi) )?(gagal|ditolak|tidak berhasil|failed|reject(ed)?)|rek(ening|\.)? (sudah |telah )?((di)?tutup|salah|dorman|dormant|tidak (aktif|valid|ditemukan)))\b/i
-
-/** A bank's own word for a transfer that failed. */
-export function saysRefused(text: string): boolean {
-  return REFUSED.test(text)
+  return BY_NAME.get(flattenStatus(text))
 }
 
 /** Follows a word for "paid" whose amount is 0, because only amounts above 0 are stored. */
@@ -84,15 +58,10 @@ export const WITHDRAWN = 'Ditarik dari laporan'
 
 /** What an unknown status can be said to mean. It is stored as `lain`, with these words. */
 export const CARD_KEPT = 'KKS belum diserahkan'
-
-const CARD = /(^|_)(kks|kartu|butab|buku_tabungan|atm)(_|$)|distribusi/
-const NOT_HANDED =
-  /(^|_)(belum|blm|tidak|tdk|gagal)_(\w+_)?(di|ter)?(distribusi|serah|ambil|terima|salur|bagi)/
-
-/** Does a status in the sender's own words say that the card has not reached its holder? */
-export function saysCardKept(text: string): boolean {
-  return CARD.test(flat(text)) && NOT_HANDED.test(flat(text))
-}
+/** The same for a failure that has no code. */
+export const NOT_DELIVERED = 'Gagal salur'
+/** The same for a row without money, of which nobody has said why. */
+export const NOT_PAID = 'Tidak dibayar (Rp0)'
 
 /** Other names that lists use for the same. */
 const OTHERS: Readonly<Record<string, KodeKeadaan>> = {
@@ -107,10 +76,12 @@ const OTHERS: Readonly<Record<string, KodeKeadaan>> = {
 
 const BY_NAME: ReadonlyMap<string, KodeKeadaan> = new Map([
   ...Object.entries(OTHERS),
-  ...CODES.flatMap((kode) => [kode, KEADAAN[kode].siks ?? kode].map((name) => [flat(name), kode] as const)),
+  ...CODES.flatMap((kode) =>
+    [kode, KEADAAN[kode].siks ?? kode].map((name) => [flattenStatus(name), kode] as const),
+  ),
 ])
 
-function flat(text: string): string {
+export function flattenStatus(text: string): string {
   return text.trim() === '-'
     ? '-'
     : text
@@ -128,24 +99,4 @@ export function tellKeadaan(kode: KodeKeadaan): string {
   const { siks } = KEADAAN[kode]
   if (kode === 'tidak_transaksi') return `${UNCOLLECTED} (${siks})`
   return siks === null || siks === '-' ? kode.replaceAll('_', ' ') : siks
-}
-
-interface Status {
-  keadaan: KodeKeadaan
-  kata_pengirim: string | null
-}
-
-/** The money lies untouched in her account, or its card at the bank. */
-export function saysUncollected(report: Status | undefined): boolean {
-  return report?.keadaan === 'tidak_transaksi' || saysCardKept(report?.kata_pengirim ?? '')
-}
-
-/** It failed, came back, or was stopped before any transfer. */
-export function saysUndelivered(report: Status | undefined): boolean {
-  return report !== undefined && KEADAAN[report.keadaan].next === 'orangnya' && !saysUncollected(report)
-}
-
-/** The ministry has taken her off its list. */
-export function saysExcluded(report: Status | undefined): boolean {
-  return report !== undefined && (report.keadaan === 'exclude' || KEADAAN[report.keadaan].isServed === false)
 }

@@ -58,7 +58,7 @@ export async function groupEvidence(
       select string_agg(holder_id::text, ' ') as ids from anggaran_keluar where ${own} group by lewat, waktu
       union all
       select string_agg(coalesce(individu_id, keluarga_id)::text, ' ') from pembayaran where ${own}
-      group by keadaan, kata_pengirim, tanggal`.execute(act.tx),
+      group by keadaan, arti, tanggal`.execute(act.tx),
   )
   return rows.map(({ ids }) => ids.split(' '))
 }

@@ -25,10 +25,10 @@ export function formatPayments(found: readonly Payment[]): Section[] {
   if (found.length === 0) return []
   const rows = found
     .slice(0, MOST)
-    .map(({ program, keadaan, kata_pengirim, periode, jumlah, lewat, tanggal, isUndated, local }) => [
+    .map(({ program, keadaan, arti, kata_pengirim, periode, jumlah, lewat, tanggal, isUndated, local }) => [
       ...[
         local?.nama ?? nameOfProgram(program),
-        formatStatus({ keadaan, kata_pengirim }),
+        formatStatus({ keadaan, arti, kata_pengirim }),
         formatPeriode(periode),
       ],
       ...[

@@ -15,6 +15,7 @@ import { type Batal, findStanding } from '../../core/kepesertaan/laporan-batal.t
 import { COLUMNS } from './laporan/read/payment-table.ts'
 import type { StoredReport } from './laporan/stored-reports.ts'
 import { findMitraCodes } from '../mitra/permitted.ts'
+import { lookStatusWords } from './meaning/ask-meaning.ts'
 
 const MOST = 24
 /** Who may begin a reversal. */
@@ -32,7 +33,7 @@ interface SentFile {
 }
 
 export async function lookPembayaran(act: Act): Promise<Look> {
-  return { sections: await lookFiles(act) }
+  return { sections: [...(await lookStatusWords(act)), ...(await lookFiles(act))] }
 }
 
 /** The files that were sent, with the rows that still wait for a person, and what is reversed. `program`: only about that one. */

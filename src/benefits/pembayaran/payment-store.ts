@@ -8,7 +8,15 @@ import { isRedirectedSql } from '../../core/kepesertaan/denied-reports.ts'
 import { openTexts } from '../../core/kepesertaan/payment-texts.ts'
 
 type Said =
-  'program' | 'periode' | 'keadaan' | 'kata_pengirim' | 'tanggal' | 'jumlah' | 'lewat' | 'jatuh_tempo'
+  | 'program'
+  | 'periode'
+  | 'keadaan'
+  | 'arti'
+  | 'kata_pengirim'
+  | 'tanggal'
+  | 'jumlah'
+  | 'lewat'
+  | 'jatuh_tempo'
 
 /** What a programme said about somebody's aid. */
 export interface Payment extends Pick<PaymentRow, Said> {
@@ -31,7 +39,7 @@ export async function findPayments(
   { ids, kode_kabkota }: { ids: readonly string[]; kode_kabkota: string },
   since = '',
 ): Promise<Payment[]> {
-  const news = sql`program, periode, keadaan, kata_pengirim, tanggal, jumlah, individu_id, keluarga_id`
+  const news = sql`program, periode, keadaan, arti, kata_pengirim, tanggal, jumlah, individu_id, keluarga_id`
   const { rows: stored } = await sql<Stored>`
     select ${news}, lewat, max(jatuh_tempo) as jatuh_tempo, max(jumlah_bulan) as jumlah_bulan, max(bulan_disangkal) as denied,
       ulangan, kata_pengirim_enc, min(pembayaran_id::text) as pembayaran_id, bool_or(tanggal_ragu = 'kosong') as "isUndated" from (
@@ -85,7 +93,7 @@ function joinSame(rows: readonly Stored[]): Payment[] {
   return [...joined.values()]
 }
 
-export type Replaced = Pick<Payment, 'keadaan' | 'kata_pengirim' | 'jumlah' | 'tanggal'> &
+export type Replaced = Pick<Payment, 'keadaan' | 'arti' | 'kata_pengirim' | 'jumlah' | 'tanggal'> &
   Pick<PaymentRow, 'tanggal_ragu'>
 
 /** By the id of each of these corrections, what it has replaced. */
@@ -97,7 +105,7 @@ export async function findReplaced(
   const { rows } = await withScope(act, SCOPE.reversedReports, () =>
     sql<
       Replaced & { id: string }
-    >`select n.pembayaran_id as id, o.keadaan, o.kata_pengirim, o.jumlah, o.tanggal, o.tanggal_ragu, o.pembayaran_id, o.kata_pengirim_enc
+    >`select n.pembayaran_id as id, o.keadaan, o.arti, o.kata_pengirim, o.jumlah, o.tanggal, o.tanggal_ragu, o.pembayaran_id, o.kata_pengirim_enc
       from pembayaran n
       join pembayaran o on o.pembayaran_id = n.meralat[1] and o.kode_kabkota = n.kode_kabkota
       where n.pembayaran_id = any (${ids}::uuid[]) and ${inRegency(act.tx, 'n')}`.execute(act.tx),

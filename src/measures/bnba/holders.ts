@@ -5,7 +5,7 @@ import { type Asked, receivesSql, refusesSql } from '../../core/kepesertaan/rece
 import { startOfDate } from '../../core/periode/wib.ts'
 import { verifikasiStandsSql } from '../../core/perkara/undo/standing.ts'
 import { hasPassedSql, WANTS_OUT } from '../../benefits/program/public.ts'
-import { CODES, KEADAAN } from '../../benefits/pembayaran/public.ts'
+import { meansSql } from '../../benefits/pembayaran/public.ts'
 import { type Circle, inCircle, siftSql } from './circle.ts'
 import { LOCAL, listByUnit } from './programs.ts'
 import { findBarred } from '../../records/individu/public.ts'
@@ -137,19 +137,16 @@ export function findLeaving(act: Act, circle: Circle): Promise<Holders[]> {
   )
 }
 
-/** The news after which the recipient has to do something. */
-const FAILED = CODES.filter((kode) => KEADAAN[kode].next === 'orangnya')
-
 /** Whose newest news about a programme's payment is that it did not reach them. */
 export function findUnpaid(act: Act, circle: Circle): Promise<Holders[]> {
   return collect(
     act,
     circle,
     sql`select program, individu_id, keluarga_id from (
-        select distinct on (individu_id, keluarga_id, program) individu_id, keluarga_id, program, keadaan from pembayaran b
+        select distinct on (individu_id, keluarga_id, program) individu_id, keluarga_id, program, keadaan, arti from pembayaran b
         where ${inCircle(circle, 'b', 'individu_id', 'keluarga_id')} and not ${isDeniedSql('b')} and not ${isRedirectedSql('b')}
         order by individu_id, keluarga_id, program, tanggal desc, periode desc, waktu desc, pembayaran_id) b
-      where keadaan = any (${FAILED}::text[])`,
+      where ${meansSql('gagal', 'tertahan', 'tidak_diambil', 'kartu', 'dikeluarkan')}`,
   )
 }
 

@@ -5,6 +5,7 @@ import { runRecount } from '../../../src/benefits/pembayaran/reconcile/recount.t
 import { addPeriode } from '../../../src/core/periode/wib.ts'
 import { sendOffice } from '../cases.ts'
 import { createFamily, type Family } from '../aid/jawaban.ts'
+import { createMitra, createMitraApp } from '../aid/mitra.ts'
 import type { Occasion, Prepare } from './occasion.ts'
 import { readPaymentList } from '../aid/payment-list.ts'
 import { actor, DESA, runWithout } from '../regency.ts'
@@ -57,7 +58,8 @@ async function reportOf({ regency, periode, hari }: Occasion, nama: string): Pro
 }
 
 let closedMonths = 0
-atFileStart(() => (closedMonths = 0))
+let reporters = 0
+atFileStart(() => (closedMonths = reporters = 0))
 
 /** What the acts about findings need (office-inputs.ts). */
 export const FINDING_INPUTS: Readonly<Record<string, Prepare>> = {
@@ -74,6 +76,22 @@ export const FINDING_INPUTS: Readonly<Record<string, Prepare>> = {
     const sent = { peristiwa_id, laporan_id, sebab_batal_laporan: 'Baris dari bank keliru.' }
     for (const nama of ['budi', 'hendra'] as const) await sendOffice(at.regency, nama, reverseLaporan, sent)
     return { batal_id: peristiwa_id, sebab_pulih_laporan: 'Barisnya ternyata benar.' }
+  },
+  async explainKeadaan({ regency, periode, hari }) {
+    const { nik } = await createFamily(regency, `Tak dikenal ${periode}`, DESA, { program: 'BPNT' })
+    const kode_mitra = `pelapor-${(reporters += 1)}`
+    const key = await createMitra(regency, { kode_mitra, kolom_mitra: ['nik'], hari_terakhir: hari })
+    await createMitraApp(regency).inject({
+      method: 'POST',
+      url: '/mitra/pembayaran',
+      headers: { authorization: `Bearer ${key}`, 'content-type': 'text/csv' },
+      payload: `nik,program,periode,keadaan,tanggal\n${nik},BPNT,${periode},KODE ${reporters},${hari}\n`,
+    })
+    const { rows } = await regency.testDb.owner.query(
+      'select kata_id from pembayaran join mitra using (mitra_id) where kode = $1',
+      [kode_mitra],
+    )
+    return { kata_id: rows[0].kata_id, arti_keadaan: 'diproses' }
   },
   async closeTahap({ regency, hari }) {
     // before the register knew any recipient, so that nobody else is unreported

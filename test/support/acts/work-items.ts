@@ -296,6 +296,7 @@ export const WORK_ITEMS: Readonly<Record<string, Make>> = {
   tanpa_penanggung: ({ regency }) => handOverSealed(regency, 'Tanpa petugas', null),
   segel_kotak: before('recordKerahasiaan'),
   tanya_dilindungi: before('recordJawabanPenerima'),
+  arti_keadaan: before('explainKeadaan'),
   desa_lama: before('assignVillage'),
   // by now some data are two years old
   dibagikan: before('recordKunjungan'),

@@ -154,6 +154,7 @@ const USULAN = {
 const said = (keadaan: Payment['keadaan'], tanggal: string, jumlah: number | null = null): Payment => ({
   ...{ program: 'PKH', periode: '2026-10', keadaan, tanggal, jumlah, lewat: jumlah === null ? null : 'bank' },
   ...{ individu_id: null, keluarga_id: '' },
+  arti: null,
   kata_pengirim: null,
   jatuh_tempo: null,
 })

@@ -7,6 +7,7 @@ import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { digestIds, findMiscounted, findStanding } from '../../../core/kepesertaan/laporan-batal.ts'
 import { type Digest, digestsSql } from '../../../core/kepesertaan/laporan-sidik.ts'
 import type { Differences } from './compare-rows.ts'
+import { findForgedMeanings } from '../../pembayaran/public.ts'
 
 const NAMED = 20
 
@@ -18,6 +19,7 @@ export function compareReports(act: Act, kode_kabkota: string): Promise<Differen
       const found = [
         ...(await compareSendings(act, kode_kabkota)),
         ...(await findUnsigned(act, kode_kabkota)),
+        ...(await findForgedMeanings(act, kode_kabkota)).map((id) => `pembayaran: arti ${id} diubah`),
         ...(await compareWithdrawals(act, kode_kabkota)),
         ...(await compareReversals(act, kode_kabkota)),
         ...miscounted.map(

@@ -20,6 +20,7 @@ import type { PaymentRow } from './payment-row.ts'
 
 /** The parameters about a file's rows. Each takes `ya` or `tidak`. */
 export const CORRECTION = 'semua.ralat'
+export const INSTALMENT = 'semua.cicilan'
 export const REPLACEMENT = 'semua.pengganti'
 export const CONTRADICTION = 'semua.keterangan'
 /** Rows that one question shows. */
@@ -29,7 +30,7 @@ const NAMES_ASKED = 20
 const FEWEST_DIFFERING = 3
 const SAME = 'sama'
 
-type Said = Pick<PaymentRow, 'keadaan' | 'kata_pengirim' | 'jumlah' | 'tanggal' | 'tanggal_ragu'>
+type Said = Pick<PaymentRow, 'keadaan' | 'arti' | 'kata_pengirim' | 'jumlah' | 'tanggal' | 'tanggal_ragu'>
 
 export interface Differing {
   row: Said & RowPlace
@@ -37,9 +38,9 @@ export interface Differing {
 }
 
 export function formatReport(report: Said): string {
-  const { keadaan, kata_pengirim, jumlah } = report
+  const { jumlah } = report
   const rupiah = jumlah === null ? [] : [`Rp${formatAngka('id', jumlah)}`]
-  return [formatStatus({ keadaan, kata_pengirim }), ...rupiah, formatReportDay(report)].join(', ')
+  return [formatStatus(report), ...rupiah, formatReportDay(report)].join(', ')
 }
 
 export function askCorrection(
@@ -60,6 +61,17 @@ export function askCorrection(
   const known = count + omitted.reports.length
   const asked = askYesOrNo(CORRECTION, { count: known || contoh.length, contoh, bawaan: null }, answers)
   return known > 0 ? asked : asked.map((one) => ({ ...one, teks: say('tabel.pembayaran.ralat.mirip') }))
+}
+
+/** For undated payments that equal a stored one while as much is still owed. */
+export function askInstalment(
+  { count, first }: { count: number; first: readonly Differing[] },
+  answers: TableAnswers,
+): TableQuestion[] {
+  const contoh = first.map(({ row, old }) =>
+    say('tabel.pembayaran.cicilan.baris', { baris: tellPlaces([row]), lama: formatReport(old) }),
+  )
+  return askYesOrNo(INSTALMENT, { count, contoh, bawaan: null }, answers)
 }
 
 /** For rows that name a replacement. Without an answer the payment is the replacement's. */

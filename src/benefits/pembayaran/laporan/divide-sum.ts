@@ -1,7 +1,7 @@
 import { readPeriode } from '../../../core/periode/wib.ts'
 import { sum } from '../../../platform/lib/sum.ts'
 import { MONTHS_IN } from '../../../core/aturan/owed-months.ts'
-import { FAILED, type KodeKeadaan } from '../keadaan.ts'
+import { meansFailed, type ReportStatus } from '../meaning/meaning.ts'
 
 /** Those months of one period that a report names, and the rupiah that they are owed together. */
 export interface Rate {
@@ -9,8 +9,7 @@ export interface Rate {
   rupiah: number
 }
 
-interface Sum {
-  keadaan: KodeKeadaan
+interface Sum extends ReportStatus {
   jumlah: number | null
 }
 
@@ -25,7 +24,7 @@ export function divideSums<T extends Sum>(
   inOrder = true,
 ): Map<T, Map<string, number>> {
   const total = sum(rates.map(({ rupiah }) => rupiah))
-  const fills = inOrder && reports.every(({ keadaan }) => !FAILED.includes(keadaan))
+  const fills = inOrder && !reports.some(meansFailed)
   const divided = new Map<T, Map<string, number>>()
   if (total === 0 || (!fills && hasOneRate(rates))) return divided
   let paid = 0

@@ -312,6 +312,7 @@ test('news that an earlier release stored stays one, also with more columns; ano
   const id = unkeyedReportIdOf(keluarga_id, {
     ...news,
     lewat: null,
+    arti: null,
     kata_pengirim: null,
     jatuh_tempo: null,
     jumlah_bulan: null,

@@ -5,14 +5,14 @@ import type { SheetResults } from '../../../core/table/sheet-results.ts'
 import { formatPeriode } from '../../../core/periode/calendar.ts'
 import { tellPlaces } from '../../../core/perkara/tell-table.ts'
 import { quoteWords } from '../../../core/table/table-choose.ts'
-import { saysCardKept } from '../keadaan.ts'
 import { HELD, isAmong } from '../reconcile/line.ts'
 import { formatReport } from './ask-rows.ts'
 import { type Programs, tellProgram } from './programs.ts'
 import { lacksAmount } from './read/payment-summary.ts'
-import { saysFailed } from './read/read-remarks.ts'
 import type { PaymentFate } from './row-fates.ts'
 import type { StoredFile } from './store-file.ts'
+import { saysTransferred } from '../meaning/read-status-word.ts'
+import { wordParameter } from '../../../core/table/table-words.ts'
 
 const KINDS: Readonly<Record<PaymentFate, ResultKind>> = {
   baru: 'baru',
@@ -68,7 +68,7 @@ export function markPayments(sheet: SheetResults, tried: StoredFile, programs: P
   sheet.addLetter(tried.counted, 'dibayar')
 }
 
-/** What was made of days that are none, and of unknown words that deny a payment. */
+/** What was made of days that are none, and of statuses in their sender's words. */
 function noteReadings(sheet: SheetResults, { summary: { fillers, words } }: StoredFile): void {
   if (fillers.length > 0)
     sheet.addCheck(
@@ -78,12 +78,20 @@ function noteReadings(sheet: SheetResults, { summary: { fillers, words } }: Stor
       }),
       fillers[0],
     )
-  const failed = [...words].flatMap(([text, rows]) =>
-    saysFailed(text) && !saysCardKept(text) ? { text, rows } : [],
-  )
+  const worded = [...words].map(([text, { arti, rows }]) => ({ text, arti, rows }))
+  const failed = worded.filter(({ arti }) => arti === 'gagal' || arti === 'tertahan')
   if (failed.length > 0)
     sheet.addCheck(() => ({
       state: 'perhatikan',
       text: say('tabel.pembayaran.dianggap_gagal', { kata: quoteWords(failed) }),
     }))
+  for (const word of worded.filter(({ arti, text }) => arti === 'tak_dikenal' && saysTransferred(text))) {
+    const kata = quoteWords([word])
+    const sets = { [wordParameter('keadaan', word.text)]: 'dibayar' }
+    sheet.addCheck(() => ({
+      state: 'perhatikan',
+      text: say('tabel.pembayaran.tanpa_daftar', { kata }),
+      buttons: [{ label: say('tabel.pembayaran.tanpa_daftar.dibayar', { kata }), sets }],
+    }))
+  }
 }

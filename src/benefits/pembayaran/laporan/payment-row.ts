@@ -1,5 +1,5 @@
 import type { RowPlace } from '../../../core/table/table-gather.ts'
-import type { KodeKeadaan } from '../keadaan.ts'
+import type { ReportStatus } from '../meaning/meaning.ts'
 
 /** Somebody whom cells name: by a NIK, a name, or both. */
 export interface Named {
@@ -9,14 +9,13 @@ export interface Named {
 
 export const WAYS = ['bank', 'pos', 'desa', 'bpjs'] as const
 /** One row of a programme's file: what it says about a recipient's aid. */
-export interface PaymentRow extends RowPlace {
+export interface PaymentRow extends RowPlace, ReportStatus {
   /** 16 digits, or the reference of our list; '' where only `rekening` and `nama` say who is meant. */
   nik: string
   /** Where a transfer went, in a programme that holds accounts. */
   rekening?: string
   program: string
   periode: string
-  keadaan: KodeKeadaan
   /** The status as the sender wrote it, when `keadaan` is `lain`. */
   kata_pengirim: string | null
   tanggal: string

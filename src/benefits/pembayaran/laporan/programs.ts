@@ -5,6 +5,7 @@ import { type Anggaran, listAnggaran, listRounds, regencyOfCode } from '../../..
 import { programFinder } from '../../../core/aturan/find-program.ts'
 import { FOR_PEOPLE, nameOfProgram, SERVED } from '../../../core/aturan/load-programs.ts'
 import { type Period, readPeriod } from './read/read-period.ts'
+import { openStatusReader, type StatusReader } from '../meaning/open-status-reader.ts'
 
 /** The programmes that a sender's file may name. */
 export interface Programs {
@@ -19,6 +20,7 @@ export interface Programs {
   personal: ReadonlySet<string>
   /** The codes of all that a text names: a regency may use one name each year. */
   find(text: string): readonly string[]
+  statuses: StatusReader
 }
 
 const IN_FILES = SERVED.map(({ program }) => program)
@@ -51,6 +53,7 @@ export async function openPrograms(act: Act): Promise<Programs> {
       ...local.flatMap((one) => (one.unit === 'individu' ? one.program : [])),
     ]),
     find: (text) => known.get(text) ?? known.set(text, find(text)).get(text) ?? [],
+    statuses: await openStatusReader(act),
   }
 }
 

@@ -111,6 +111,7 @@ function readTick(act: Act, { scheme, periode, people }: Round, tick: Tick, n: n
     periode: months[0] ?? periode,
     jumlah_bulan: months.length,
     keadaan: jumlah === null ? 'tidak_transaksi' : 'dibayar',
+    arti: null,
     kata_pengirim: null,
     tanggal,
     tanggal_ragu: tick.isEarly && jumlah !== null ? 'dini' : null,

@@ -31,6 +31,7 @@ import { openFile, type SentFile, type StoredFile, storeFile } from './store-fil
 import { FileFindings } from './sum-findings.ts'
 import { FILE_FIELD } from './read/payment-table.ts'
 import { lookDifferences } from '../../../core/perkara/differences.ts'
+import { INSTALMENT } from './ask-rows.ts'
 
 /** What every sender's answer may have besides its counts. */
 export const FILE_RESULT = {
@@ -144,12 +145,22 @@ function handResult(stored: StoredFile): Static<TObject<typeof FILE_RESULT>> {
   }
 }
 
-function listWarnings({ early, findings, summary, unknown, unlisted }: StoredFile): string[] {
+function listWarnings({
+  early,
+  findings,
+  summary,
+  unknown,
+  unlisted,
+  questions,
+  instalments,
+}: StoredFile): string[] {
   const held = HELD.filter((kind) => findings.some(({ jenis }) => jenis === kind))
   const isByAccount = summary.first.some(({ nik, rekening }) => nik === '' && rekening)
   const { unchecked } = summary
   return [
     early,
+    questions.some((one) => one.parameter === INSTALMENT && isOpenQuestion(one)) &&
+      say('lihat_laporan.cicilan', { jumlah: instalments.count }),
     ...UNLISTED.map(
       (hal) => unlisted[hal] > 0 && say('lihat_laporan.bukan_penerima', { hal, jumlah: unlisted[hal] }),
     ),

@@ -63,6 +63,10 @@ export interface Outcome {
   rival: readonly Stored[]
   /** It gives the rival its day, or shows that it went to another account, and replaces it without being asked. */
   isOverriding?: true
+  /** The day that the row had before it was taken for a stored report of another. */
+  ownDay?: string
+  /** That report's day, if as much is still owed, so that the row may be a second instalment. */
+  firstInstalment?: string
 }
 
 /** What the sender may know, and has answered. */

@@ -55,7 +55,7 @@ interface Asked {
 interface Row
   extends Pick<
     StoredReport,
-    'pemilik_id' | 'periode' | 'keadaan' | 'kata_pengirim' | 'jumlah' | 'tanggal' | 'baris'
+    'pemilik_id' | 'periode' | 'keadaan' | 'arti' | 'kata_pengirim' | 'jumlah' | 'tanggal' | 'baris'
   > {
   id: string
   program: string
@@ -189,16 +189,16 @@ async function findMeant(act: Act, kode_kabkota: string, asked: Asked): Promise<
 
 async function findRows(act: Act, kode_kabkota: string, which: RawBuilder<unknown>): Promise<Row[]> {
   const { rows } = await sql<Row>`
-    select id, coalesce(individu_id, keluarga_id, id) as pemilik_id, program, periode, jumlah_bulan, keadaan, kata_pengirim, jumlah,
+    select id, coalesce(individu_id, keluarga_id, id) as pemilik_id, program, periode, jumlah_bulan, keadaan, arti, kata_pengirim, jumlah,
       tanggal, lewat, ulangan, baris, "isDecided", kata_pengirim_enc
     from (
-      select pembayaran_id as id, individu_id, keluarga_id, program, periode, jumlah_bulan, keadaan, kata_pengirim, jumlah, tanggal,
+      select pembayaran_id as id, individu_id, keluarga_id, program, periode, jumlah_bulan, keadaan, arti, kata_pengirim, jumlah, tanggal,
         lewat, ulangan, baris, coalesce(putusan_susulan <> 'menunggu', false) as "isDecided", berkas_id, batal_id, berlaku,
         kata_pengirim_enc
       from pembayaran where kode_kabkota = ${kode_kabkota}
       union all
       select lepas_id, null::uuid, null::uuid, program, periode, null::smallint, case when meralat is null then 'dibayar' else 'lain' end,
-        case when meralat is not null then ${WITHDRAWN}::text end, jumlah, tanggal,
+        null, case when meralat is not null then ${WITHDRAWN}::text end, jumlah, tanggal,
         null::text, 0::smallint, baris, false, berkas_id, batal_id, batal_id is null, null::bytea
       from pembayaran_lepas where kode_kabkota = ${kode_kabkota}) r
     where ${which} order by baris, id`.execute(act.tx)

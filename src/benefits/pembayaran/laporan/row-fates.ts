@@ -12,6 +12,7 @@ interface Fated
     | 'periode'
     | 'jumlah_bulan'
     | 'keadaan'
+    | 'arti'
     | 'kata_pengirim'
     | 'jumlah'
     | 'tanggal'
@@ -32,6 +33,7 @@ export class RowFates {
       periode,
       jumlah_bulan,
       keadaan,
+      arti,
       kata_pengirim,
       jumlah,
       tanggal,
@@ -44,6 +46,7 @@ export class RowFates {
       periode,
       jumlah_bulan,
       keadaan,
+      arti,
       kata_pengirim,
       jumlah,
       tanggal,

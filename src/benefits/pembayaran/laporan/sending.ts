@@ -15,6 +15,8 @@ export interface Sending {
   mitra_id: string | null
   /** A row that differs from a stored one replaces it. */
   isCorrection: boolean
+  /** An undated payment that repeats one of another day is a second one, where as much is still owed. */
+  hasInstalments: boolean
   /** Ticks on a list: each says all about its place. */
   isCash: boolean
   /** It will be rolled back, so nobody is told of it. */
@@ -41,6 +43,7 @@ export function createSending(act: Act, sent: Pick<Sending, 'berkas_id'> & Parti
     sameFiles: new Set([sent.berkas_id]),
     mitra_id: act.actor.mitra?.mitra_id ?? null,
     isCorrection: false,
+    hasInstalments: false,
     isCash: false,
     isTrial: false,
     taken: new Set(),

@@ -14,7 +14,15 @@ import { type Column, FILE_FIELD, paymentTable } from './read/payment-table.ts'
 import type { PaymentRow } from './payment-row.ts'
 import { readPayments, type ReadPayments } from './read/read-payments.ts'
 import { listImplied } from './read/apply-remarks.ts'
-import { askAmount, askCorrection, askNames, CORRECTION, isSamePerson } from './ask-rows.ts'
+import {
+  askAmount,
+  askCorrection,
+  askInstalment,
+  askNames,
+  CORRECTION,
+  INSTALMENT,
+  isSamePerson,
+} from './ask-rows.ts'
 import type { Attributed, Sender, Outcome } from './report-types.ts'
 import { attributeRows } from './person/attribute-rows.ts'
 import { findSameFiles } from '../../../core/kepesertaan/laporan-batal.ts'
@@ -81,6 +89,7 @@ export async function storeFile(act: Act, file: SentFile, isTrial = false): Prom
     berkas_id,
     sameFiles: new Set([berkas_id, ...(await findSameFiles(act, { nama_berkas }))]),
     isCorrection: answers[CORRECTION] === 'ya',
+    hasInstalments: answers[INSTALMENT] === 'ya',
     isTrial,
   })
   const sender: Sender = {
@@ -120,6 +129,7 @@ export async function storeFile(act: Act, file: SentFile, isTrial = false): Prom
       ...read.questions,
       ...askAmount(reading, findings, tally.counted.count),
       ...askCorrection(differing, omitted, answers),
+      ...askInstalment(counts.instalments, answers),
       ...askNames(named, answers, reading),
     ],
   }

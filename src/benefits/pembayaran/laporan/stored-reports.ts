@@ -6,9 +6,10 @@ import { MONTHS_IN } from '../../../core/aturan/owed-months.ts'
 import type { KodeKeadaan } from '../keadaan.ts'
 import { openRemark, openTexts } from '../../../core/kepesertaan/payment-texts.ts'
 import { divideReports, type Reporting } from './divide-reports.ts'
+import { FAILURE_DECISION, type ReportStatus } from '../meaning/meaning.ts'
 
 /** One thing that a programme said about a family or person. News that was sent again with more columns is one. */
-export interface StoredReport {
+export interface StoredReport extends ReportStatus {
   /** Its rows in `pembayaran`. */
   ids: string[]
   pemilik_id: string
@@ -19,7 +20,6 @@ export interface StoredReport {
   periode: string
   /** How many months it is for, if it says so. */
   months: number | null
-  keadaan: KodeKeadaan
   kata_pengirim: string | null
   jumlah: number | null
   tanggal: string
@@ -88,7 +88,8 @@ export async function readReports(
   const of = (column: string): unknown => byIdsSql('pembayaran', column, uuidArray(ids), kode_kabkota)
   const { rows: stored } = await sql<Omit<Row, 'ids'>>`
     select pembayaran_id, coalesce(individu_id, keluarga_id) as pemilik_id, disebut_id, pengambil_id, periode, jumlah_bulan as months,
-      keadaan, kata_pengirim, jumlah, tanggal, waktu, berkas_id, baris, ulangan, lewat, ditandai, putusan_susulan as putusan,
+      keadaan, arti, kata_pengirim, jumlah, tanggal, waktu, berkas_id, baris, ulangan, lewat, ditandai,
+      ${FAILURE_DECISION} as putusan,
       diputus_pada, tanggal_ragu, kata_pengirim_enc, perlu_perintah as "needsOrder", bulan_diakui as accepted, bulan_disangkal as denied,
       disangkal_pada as "deniedAt"
     from (${of('keluarga_id')} union all ${of('individu_id')}) b

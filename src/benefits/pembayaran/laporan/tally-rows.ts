@@ -29,6 +29,8 @@ export interface RowTally {
   fates: RowFates
   /** How many rows may be corrections, and the first of them. */
   differing: { count: number; first: Differing[] }
+  /** The same for rows that may be second instalments. */
+  instalments: { count: number; first: Differing[] }
 }
 
 export function createRowTally(): RowTally {
@@ -44,6 +46,7 @@ export function createRowTally(): RowTally {
     named: [],
     fates: new RowFates(),
     differing: { count: 0, first: [] },
+    instalments: { count: 0, first: [] },
   }
 }
 
@@ -93,6 +96,10 @@ export function tallyRow(
     tally.counted.total += row.jumlah ?? 0
   }
   countRival(row, outcome, storing)
+  if (!outcome.firstInstalment) return
+  tally.instalments.count += 1
+  if (tally.instalments.first.length < SHOWN)
+    tally.instalments.first.push({ row, old: { ...row, tanggal: outcome.firstInstalment } })
 }
 
 function fateOf({ fate, rival, isOverriding }: Outcome, { isCorrection }: Sending): PaymentFate {

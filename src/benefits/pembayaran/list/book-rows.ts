@@ -1,10 +1,10 @@
-import { FAILED, KEADAAN, saysExcluded } from '../keadaan.ts'
 import type { LedgerRow } from '../passbook.ts'
 import type { Payment } from '../payment-store.ts'
 import { listRowMonths } from './row-months.ts'
 import { divideSums, type Rate, shareOf } from '../laporan/divide-sum.ts'
 import { listMonthsFrom } from '../../../core/aturan/owed-months.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
+import { meaningOfReport, meansExcluded, meansFailed } from '../meaning/meaning.ts'
 
 type Settled = NonNullable<LedgerRow['settled']>
 
@@ -73,7 +73,7 @@ function sumReports({ months, owed }: LedgerRow, news: readonly Payment[], parts
       ? sumBy(inside, (month) => parts.get(payment)?.get(month) ?? shareOf(jumlah, spanned.length, month))
       : null
     if (keadaan === 'dibayar') net += share ?? Infinity
-    else if (FAILED.includes(keadaan)) net = share === null ? 0 : Math.max(net - share, 0)
+    else if (meansFailed(payment)) net = share === null ? 0 : Math.max(net - share, 0)
   }
   return { paid: net > 0 && net < Infinity ? net : null, isPaid: net > 0 && net >= (owed ?? 0) }
 }
@@ -82,12 +82,12 @@ function sumReports({ months, owed }: LedgerRow, news: readonly Payment[], parts
 export function findHeld([newest]: readonly Payment[], rows: readonly BookRow[]): Payment | null {
   if (!newest || !isHeld(newest)) return null
   const own = rows.filter(({ news }) => news.includes(newest))
-  if (own.length > 0 && own.every(({ isWrittenOff }) => isWrittenOff) && !saysExcluded(newest)) return null
+  if (own.length > 0 && own.every(({ isWrittenOff }) => isWrittenOff) && !meansExcluded(newest)) return null
   const isSettled = own.every(({ owed, isPaid, isWrittenOff }) => isWrittenOff || (owed !== null && isPaid))
-  return FAILED.includes(newest.keadaan) && isSettled ? null : newest
+  return meansFailed(newest) && isSettled ? null : newest
 }
 
 /** A status that we don't know may be a flag too. */
-export function isHeld({ keadaan }: Payment): boolean {
-  return KEADAAN[keadaan].next === 'orangnya' || keadaan === 'lain'
+export function isHeld(payment: Payment): boolean {
+  return !['dibayar', 'diproses'].includes(meaningOfReport(payment))
 }

@@ -44,6 +44,9 @@ const ANSWERS = {
   'semua.ralat': answer(
     '`ya`: a row that differs from one of your earlier rows replaces it. Otherwise it is an addition.',
   ),
+  'semua.cicilan': answer(
+    '`ya`: a paid row without a date that equals an earlier one is a second instalment, if as much is still owed. Otherwise it is a repeat.',
+  ),
   'semua.pengganti': answer('`tidak`: a replacement only collected the money for the first recipient.'),
   'semua.keterangan': answer(
     'For a paid row whose remark says that it failed. `ya`: it is stored as not collected. `tidak`: it is no finding.',

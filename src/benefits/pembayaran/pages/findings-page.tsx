@@ -37,7 +37,7 @@ import { Sections } from '../../../core/perkara/sections.tsx'
 import { withQuery } from '../../../core/perkara/queue/queue-address.ts'
 import { RegionForm } from './region-form.tsx'
 import { mayBegin, type Region } from './readers.ts'
-import { saysExcluded } from '../keadaan.ts'
+import { meansExcluded } from '../meaning/meaning.ts'
 
 interface Asked {
   scheme: Scheme
@@ -178,7 +178,7 @@ function linkWriteOff({ scheme }: Counted, { line, individu_id }: Told): Cell {
 }
 
 function linkExcluded(act: Act, counted: Counted, listed: readonly Listed[]): Link[] {
-  const excluded = listed.filter(({ line }) => !line.writeOff && saysExcluded(line.reports.at(-1)?.of))
+  const excluded = listed.filter(({ line }) => !line.writeOff && meansExcluded(line.reports.at(-1)?.of))
   if (!mayWriteOff(act, counted) || excluded.length < 2) return []
   const href = roundAddress({
     program: counted.scheme.program,
@@ -196,7 +196,7 @@ function explain(jenis: FindingKind, unnamed: number): string | undefined {
 }
 
 function explainExcluded(listed: readonly Listed[]): string | undefined {
-  return listed.some(({ line }) => saysExcluded(line.reports.at(-1)?.of))
+  return listed.some(({ line }) => meansExcluded(line.reports.at(-1)?.of))
     ? say('buku.dikeluarkan')
     : undefined
 }

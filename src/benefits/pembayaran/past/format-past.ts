@@ -6,6 +6,7 @@ import { dateOf } from '../../../core/periode/wib.ts'
 import { HELD, isAmong, type Resolution } from '../reconcile/line.ts'
 import type { LineEvent } from './replay-line.ts'
 import type { TracedFinding } from './trace-findings.ts'
+import { codeOfReport } from '../meaning/meaning.ts'
 
 type Signed = Pick<Resolution, 'petugas_pertama' | 'petugas_id'>
 
@@ -80,7 +81,7 @@ export function formatEnding(
 }
 
 function causeOf({ sebab, report }: LineEvent): string {
-  if (report?.keadaan === 'gagal_omspan') return 'gagal'
+  if (report && codeOfReport(report) === 'gagal_omspan') return 'gagal'
   return report?.keadaan === 'dibayar' || report?.keadaan === 'dikembalikan' ? report.keadaan : sebab
 }
 

@@ -3,9 +3,7 @@ import { maxBy, sumBy } from '../../../platform/lib/sum.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
 import { dueAfter } from '../../../core/work/work.ts'
 import { listMonthsFrom } from '../../../core/aturan/owed-months.ts'
-import { BUT_ZERO, FAILED, KEADAAN, saysCardKept } from '../keadaan.ts'
 import type { PayeeDeath } from '../gone/date-first-reports.ts'
-import { saysFailed } from '../laporan/read/read-remarks.ts'
 import { wasMadeGood } from '../laporan/stored-reports.ts'
 import type { Claim } from '../susulan/claims.ts'
 import type { Book } from './book.ts'
@@ -16,6 +14,7 @@ import { sumHeld } from './judge-disputes.ts'
 import { sumInstalments } from './instalments.ts'
 import { findPayeesDeath, findReportsPayee, isPaidToHeir, listPaidToDead } from './paid-dead.ts'
 import { isOutstanding, type Unsent } from './match-orders.ts'
+import { meaningOfReport, meansFailed, meansUndelivered } from '../meaning/meaning.ts'
 
 /** A finding is answered within so many days. */
 export const ANSWER_DAYS = 14
@@ -162,7 +161,7 @@ function sumAgain(place: Place, reports: readonly PeriodReport[], paid: number):
 /** The returns and failures that lowered an excess of an earlier file, with the rupiah. One sender's word would end its finding. */
 function findRefunds(place: Place, reports: readonly PeriodReport[]): PeriodReport[] {
   if (reports.length < 2) return []
-  const losses = reports.filter(({ of }) => FAILED.includes(of.keadaan))
+  const losses = reports.filter(({ of }) => meansFailed(of))
   return [...Map.groupBy(losses, ({ of }) => of.berkas_id).values()].flatMap((own) => {
     const last = own.at(-1)?.of
     if (!last) return []
@@ -265,13 +264,13 @@ export function judgeLastReport(
 ): { state: LineState; found: Found } | undefined {
   const report = reports.at(-1)
   if (!report) return undefined
-  const { keadaan, kata_pengirim, waktu: sejak } = report.of
+  const { keadaan, waktu: sejak } = report.of
+  const meaning = meaningOfReport(report.of)
   if (report.of.isDenied && book.scheme.anggaran)
     return { state: 'gagal', found: { jenis: 'gagal', jumlah, sejak, report } }
-  if (kata_pengirim !== null && saysCardKept(kata_pengirim))
-    return { state: 'tidak_diambil', found: { jenis: 'kartu', jumlah, sejak, report } }
-  if (keadaan === 'tidak_transaksi') {
-    const run = reports.slice(reports.findLastIndex(({ of }) => of.keadaan !== keadaan) + 1)
+  if (meaning === 'kartu') return { state: 'tidak_diambil', found: { jenis: 'kartu', jumlah, sejak, report } }
+  if (meaning === 'tidak_diambil') {
+    const run = reports.slice(reports.findLastIndex(({ of }) => meaningOfReport(of) !== meaning) + 1)
     const { tanggal, waktu } = run[0]?.of ?? report.of
     const from = book.scheme.anggaran ? tanggal : addDays(tanggal, UNUSED_DAYS)
     const due = dueAfter(from > dateOf(waktu) ? from : waktu, ANSWER_DAYS)
@@ -280,11 +279,7 @@ export function judgeLastReport(
       found: { jenis: 'tidak_dipakai', jumlah, sejak: waktu, report, from, due },
     }
   }
-  const hasFailed =
-    keadaan === 'lain'
-      ? kata_pengirim?.endsWith(BUT_ZERO) || saysFailed(kata_pengirim ?? '')
-      : KEADAAN[keadaan].next === 'orangnya'
-  if (!hasFailed) return undefined
+  if (!meansUndelivered(report.of)) return undefined
   const isForArrears = place.balance?.claims.some(({ failure }) => failure?.waiting.length) ?? false
   const state = keadaan === 'dikembalikan' ? keadaan : 'gagal'
   return { state, found: { jenis: 'gagal', jumlah, sejak, report, isForArrears } }

@@ -15,7 +15,7 @@ import { findPaidElsewhere } from './paid-elsewhere.ts'
 import { listPeriods, listSchemes, periodOf, type Scheme } from './scheme.ts'
 
 /** Raise it when the rules of reconciliation change, so that every period is counted again. */
-const RULES = 8
+const RULES = 9
 
 /** A programme's periods that must be counted, each with the digest of its sources. */
 export interface Stale {
@@ -98,7 +98,7 @@ async function readSources(act: Act, kode_kabkota: string): Promise<Source[]> {
     rowsOf(
       'pembayaran',
       'jumlah_bulan',
-      `bit_xor(uuid_hash(pembayaran_id)), count(*) filter (where putusan_susulan <> 'menunggu')`,
+      `bit_xor(uuid_hash(pembayaran_id)), bit_xor(uuid_hash(arti_tanda)), count(*) filter (where putusan_susulan <> 'menunggu')`,
     ),
     rowsOf('pembayaran_lepas', '1', 'bit_xor(uuid_hash(lepas_id))'),
     rowsOf('pembayaran_putusan', 'jumlah_bulan', `''`),

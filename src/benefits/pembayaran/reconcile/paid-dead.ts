@@ -3,7 +3,6 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
 import type { Death } from '../../../core/kepesertaan/payee/deaths.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
-import { FAILED } from '../keadaan.ts'
 import type { PayeeDeath } from '../gone/date-first-reports.ts'
 import type { StoredReport } from '../laporan/stored-reports.ts'
 import type { Claim } from '../susulan/claims.ts'
@@ -11,6 +10,7 @@ import type { Book } from './book.ts'
 import type { Evidence } from './find-findings.ts'
 import type { Place } from './find-places.ts'
 import type { PeriodReport } from './line.ts'
+import { meansFailed } from '../meaning/meaning.ts'
 
 /** Whom the orders of a place with arrears name. */
 export interface OrderedPayees {
@@ -100,7 +100,7 @@ export function listPaidToDead(evidence: Evidence): PeriodReport[] {
     const death = findPayeesDeath(evidence, report)
     if (!death) continue
     if (of.keadaan === 'dibayar' && isAfterDeath(evidence.place, of, death)) paid.push({ of, jumlah })
-    let back = FAILED.includes(of.keadaan) ? (jumlah ?? paid.at(-1)?.jumlah ?? 0) : 0
+    let back = meansFailed(of) ? (jumlah ?? paid.at(-1)?.jumlah ?? 0) : 0
     for (const payment of back > 0 ? paid.toReversed() : []) {
       const taken = Math.min(back, payment.jumlah ?? 0)
       payment.jumlah = (payment.jumlah ?? 0) - taken

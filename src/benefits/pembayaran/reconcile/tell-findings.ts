@@ -177,7 +177,7 @@ function tellReport({ of, jumlah }: PeriodReport, replaced: ReadonlyMap<string, 
 
 /** Cash that nobody fetched is stored under the status of an untouched account, whose name no village knows. */
 export function tellStatus(
-  report: Pick<Replaced, 'keadaan' | 'kata_pengirim'> &
+  report: Pick<Replaced, 'keadaan' | 'arti' | 'kata_pengirim'> &
     Pick<StoredReport, 'isDenied' | 'isHeld' | 'isRecovered'>,
 ): string {
   if (report.isRecovered) return say('buku.kembali_rekening_lain')

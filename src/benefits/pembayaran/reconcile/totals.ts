@@ -16,6 +16,7 @@ import {
   type Sender,
 } from './line.ts'
 import { isMisdirected, sumMisdirected } from './settle-place.ts'
+import { meansFailed } from '../meaning/meaning.ts'
 
 /** The sum of a period's lines. */
 export interface Totals extends Amounts {
@@ -127,7 +128,7 @@ export function addAmounts(totals: Totals, line: Line): void {
   for (const { of, jumlah } of line.reports.filter((one) => !later.includes(one)))
     if (of.keadaan === 'dibayar') before += jumlah ?? 0
     else if (of.keadaan === 'dikembalikan') before = Math.max(before - (jumlah ?? before), 0)
-    else if (of.keadaan === 'gagal_omspan' && (jumlah ?? before) >= before) before = 0
+    else if (meansFailed(of) && (jumlah ?? before) >= before) before = 0
   totals.adjusted += line.paid - before
 }
 

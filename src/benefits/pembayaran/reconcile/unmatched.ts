@@ -37,6 +37,7 @@ export async function findUnmatched(
       disebut_id: individu_id,
       months: null,
       keadaan: 'dibayar',
+      arti: null,
       kata_pengirim: null,
       ditandai: null,
       putusan: null,

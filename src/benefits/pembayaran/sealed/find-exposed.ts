@@ -2,7 +2,7 @@ import { type RawBuilder, sql } from 'kysely'
 import { addPeriode, monthOf, periodeOf } from '../../../core/periode/wib.ts'
 import type { Act } from '../../../platform/audit/act.ts'
 import { listMonthsFrom, listPeriod } from '../../../core/aturan/owed-months.ts'
-import { FAILED } from '../keadaan.ts'
+import { meansSql } from '../meaning/meaning.ts'
 
 /** Money of a sealed person's place that went to a payer whom she may be unable to reach. */
 export interface ExposedOrder {
@@ -34,7 +34,7 @@ export async function findExposedOrders(act: Act, kode_kabkota: string): Promise
   const { rows } = await sql<Report>`
     select coalesce(individu_id, keluarga_id) as holder_id, program, periode, jumlah_bulan, waktu, bulan_disangkal as denied
     from pembayaran
-    where kode_kabkota = ${kode_kabkota} and keadaan = any (${['dibayar', ...FAILED]}::text[])
+    where kode_kabkota = ${kode_kabkota} and ${meansSql('dibayar', 'gagal')}
       and (individu_id = any (${ids}::uuid[]) or keluarga_id = any (${ids}::uuid[]))`.execute(act.tx)
   const reports = Map.groupBy(rows, ({ holder_id }) => holder_id)
   return orders.filter(

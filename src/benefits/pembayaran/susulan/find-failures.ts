@@ -5,9 +5,10 @@ import type { Owed } from '../../../core/kepesertaan/hak/arrears.ts'
 import type { Cut } from '../../../core/kepesertaan/hak/entries.ts'
 import { listMonths } from '../../../core/aturan/owed-months.ts'
 import { findBalances } from './balance.ts'
-import { FAILED, type KodeKeadaan } from '../keadaan.ts'
+import type { KodeKeadaan } from '../keadaan.ts'
 import type { Claim } from './claims.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
+import { IS_WAITING_FAILURE } from '../meaning/meaning.ts'
 
 /** A month whose payment, or a part of it, was reported failed or returned, as it would be owed again. */
 export interface Failure extends Owed {
@@ -16,7 +17,7 @@ export interface Failure extends Owed {
   reportIds: string[]
   /** When its report was stored. */
   sejak: Date
-  /** What that report said. */
+  /** Whether the money came back, or its transfer failed. */
   keadaan: KodeKeadaan
   /** Rupiah that did not arrive, if known. */
   jumlah: number | null
@@ -42,8 +43,7 @@ export async function findFailures(
     select kode_kabkota, program, periode, coalesce(jumlah_bulan, 1) as months, array_agg(pembayaran_id::text) as ids,
       array_agg(coalesce(individu_id, keluarga_id)::text) as holders, array_agg(waktu) as times, array_agg(keadaan) as states
     from pembayaran p
-    where kode_kabkota = any (${act.actor.kabkota.split(',')}::text[]) and putusan_susulan = 'menunggu'
-      and keadaan in (${sql.join(FAILED.map((one) => sql.lit(one)))}) and ${which}
+    where kode_kabkota = any (${act.actor.kabkota.split(',')}::text[]) and ${IS_WAITING_FAILURE} and ${which}
     group by 1, 2, 3, 4 order by 3, 2, 1, 4`.execute(act.tx)
   const failures: Failure[] = []
   for (const reported of rows) {
@@ -59,7 +59,7 @@ export async function findFailures(
             ...oweAgain(claim, failure, claims),
             dari: reported.periode,
             sejak,
-            keadaan,
+            keadaan: keadaan === 'dikembalikan' ? keadaan : 'gagal_omspan',
           })
       }
   }

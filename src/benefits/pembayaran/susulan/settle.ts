@@ -1,8 +1,8 @@
 import { maxBy, sumBy } from '../../../platform/lib/sum.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
-import { FAILED } from '../keadaan.ts'
 import { type StoredReport, wasMadeGood } from '../laporan/stored-reports.ts'
 import type { StoredArrear } from './susulan-store.ts'
+import { meansFailed, type ReportStatus } from '../meaning/meaning.ts'
 
 /** One month's part of a payment report. */
 export interface Report extends Said, Pick<StoredReport, 'periode'> {
@@ -19,8 +19,8 @@ type Due = Pick<
   'isLine' | 'owed' | 'tambahan' | 'sebab' | 'keluar' | 'waktu' | 'keluarga_id' | 'individu_id' | 'earlyIds'
 >
 
-export function movesMoney({ keadaan }: Pick<StoredReport, 'keadaan'>): boolean {
-  return keadaan === 'dibayar' || FAILED.includes(keadaan)
+export function movesMoney(report: ReportStatus): boolean {
+  return report.keadaan === 'dibayar' || meansFailed(report)
 }
 
 export function partOf(of: StoredReport, periode: string, jumlah: number | null): Report {

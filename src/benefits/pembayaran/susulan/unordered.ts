@@ -1,10 +1,14 @@
-import { sql } from 'kysely'
+import { type RawBuilder, sql } from 'kysely'
 import type { Cut, Entry } from '../../../core/kepesertaan/hak/entries.ts'
 import { findWithoutOrder } from '../../../core/kepesertaan/perintah/order-store.ts'
 import type { Act } from '../../../platform/audit/act.ts'
 import { listPeriod } from '../../../core/aturan/owed-months.ts'
 import { isAnswered, type StoredReport } from '../laporan/stored-reports.ts'
 import { isAbout, type Priced, type Report } from './settle.ts'
+
+/** Of a row of `penerima_berkas`. */
+export const IS_HANDED_OVER: RawBuilder<boolean> = sql`sidik is not null and guna = 'serahkan'
+  and diperintahkan and isi_daftar in ('semua', 'perubahan')`
 
 /** A region's first whole list of a month. */
 interface HandedOver {
@@ -20,8 +24,7 @@ export async function findHandedOver(
 ): Promise<HandedOver[]> {
   const { rows } = await sql<HandedOver>`
     select left(periode, 7) as periode, wilayah, min(waktu) as waktu from penerima_berkas
-    where kode_kabkota = ${kode_kabkota} and program = ${program} and sidik is not null and guna = 'serahkan'
-      and diperintahkan and isi_daftar in ('semua', 'perubahan')
+    where kode_kabkota = ${kode_kabkota} and program = ${program} and ${IS_HANDED_OVER}
     group by 1, 2 order by 3`.execute(tx)
   return rows
 }

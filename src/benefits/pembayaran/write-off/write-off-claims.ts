@@ -8,7 +8,7 @@ import { byTime, type StoredReport } from '../laporan/stored-reports.ts'
 import type { Claim } from '../susulan/claims.ts'
 import { findHandedOver } from '../susulan/unordered.ts'
 import { sumLost } from '../susulan/settle.ts'
-import { saysUncollected, saysUndelivered } from '../keadaan.ts'
+import { meansUncollected, meansUndelivered } from '../meaning/meaning.ts'
 import { findDecidedWriteOffs, findDiedOut, type UnpaidPlace, type WriteOffCause } from './find-write-offs.ts'
 
 type Ledger = Record<'kode_kabkota' | 'program', string>
@@ -81,7 +81,7 @@ function applyWriteOff(
   const unpaid = outstanding ?? failure?.jumlah ?? 0
   const jumlah = Math.min(unpaid + paid, most)
   if (most === 0 || (jumlah === 0 && outstanding !== null)) return
-  const isUnreturned = saysUncollected(last) || (isSent && !failure && !saysUndelivered(last))
+  const isUnreturned = meansUncollected(last) || (isSent && !failure && !meansUndelivered(last))
   const paidSince = Math.max(jumlah - unpaid, 0)
   claim.writeOff = { ...cause, jumlah, paidSince, isUnreturned: isUnreturned && paidSince === 0, failure }
   claim.outstanding = outstanding === null ? 0 : Math.max(outstanding - jumlah, 0)
@@ -100,9 +100,9 @@ function limitByAnswer(claim: Claim, { answer, waktu }: WriteOffCause): number {
 
 /** She may have collected in her lifetime what went out and was never reported. */
 function limitByDeath({ failure }: Claim, mayBePaid: boolean, last: StoredReport | undefined): number {
-  if (saysUncollected(last)) return Infinity
+  if (meansUncollected(last)) return Infinity
   if (failure) return failure.jumlah ?? Infinity
-  return !mayBePaid || saysUndelivered(last) ? Infinity : 0
+  return !mayBePaid || meansUndelivered(last) ? Infinity : 0
 }
 
 /** The newest word on its month. Of an arrear, only since it left. */

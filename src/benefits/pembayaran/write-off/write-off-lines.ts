@@ -8,7 +8,7 @@ import { type Evidence, judgeLastReport } from '../reconcile/find-findings.ts'
 import type { Finding, Line, Resolution } from '../reconcile/line.ts'
 import { findFirstSheet, findUnsent, isOutstanding } from '../reconcile/match-orders.ts'
 import { settlePlace } from '../reconcile/settle-place.ts'
-import { saysUncollected, saysUndelivered } from '../keadaan.ts'
+import { meansUncollected, meansUndelivered } from '../meaning/meaning.ts'
 import { findDecidedWriteOffs, findDiedOut, type UnpaidPlace, type WriteOffCause } from './find-write-offs.ts'
 
 type Reported = Pick<Evidence, 'place' | 'reports'>
@@ -39,7 +39,7 @@ export async function writeOffPlaces(act: Act, book: Book, all: readonly Reporte
   for (const [one, cause] of diedOut) {
     const last = one.reports.at(-1)?.of
     const isUnpaid = last
-      ? saysUncollected(last) || saysUndelivered(last)
+      ? meansUncollected(last) || meansUndelivered(last)
       : unsent.has(one.place) || isCashAfterDeath(book, one.place, cause)
     if (isUnpaid) applyWriteOff(book, one, cause)
   }
@@ -74,8 +74,8 @@ function applyWriteOff({ scheme }: Book, { place, reports, amounts }: Settled, c
   const last = reports.at(-1)?.of
   // cash that nobody fetched has never left the office
   const isWithPayer = scheme.anggaran
-    ? scheme.anggaran.lewat === 'bank' && saysUncollected(last)
-    : !saysUndelivered(last)
+    ? scheme.anggaran.lewat === 'bank' && meansUncollected(last)
+    : !meansUndelivered(last)
   const jumlah = amounts.outstanding + paidSince
   place.writeOff = { ...cause, jumlah, paidSince, isUnreturned: isWithPayer && paidSince === 0 }
 }

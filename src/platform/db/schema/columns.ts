@@ -1922,6 +1922,9 @@ export const COLUMNS = {
     bulan_disangkal: 'text[]',
     disangkal_pada: 'timestamp with time zone',
     tanggal_ragu: 'text',
+    arti: 'text',
+    arti_tanda: 'uuid',
+    kata_id: 'uuid',
   },
   pembayaran_batal: {
     batal_id: 'uuid',
@@ -1949,6 +1952,15 @@ export const COLUMNS = {
     kode_kabkota: 'text',
     program: 'text[]',
     rupiah_tanpa_orang: 'bigint',
+  },
+  pembayaran_kata: {
+    kata_id: 'uuid',
+    petugas_id: 'uuid',
+    tanda: 'uuid',
+    waktu: 'timestamp with time zone',
+    nomor: 'integer',
+    arti: 'text',
+    kode_kabkota: 'text',
   },
   pembayaran_kiriman: {
     kiriman_id: 'uuid',

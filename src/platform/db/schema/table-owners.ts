@@ -216,6 +216,7 @@ export const TABLES_BY_OWNER: Readonly<Record<string, readonly string[]>> = {
     'jadwal_bayar',
     'pembayaran',
     'pembayaran_berkas',
+    'pembayaran_kata',
     'pembayaran_kiriman',
     'pembayaran_lepas',
     'pembayaran_putusan',

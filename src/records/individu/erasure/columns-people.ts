@@ -128,6 +128,7 @@ export const PEOPLE: Declarations = {
       to: {
         kata_pengirim: sql`case when kata_pengirim is not null then ${ERASED}::text end`,
         kata_pengirim_enc: null,
+        kata_id: null,
       },
     },
   },

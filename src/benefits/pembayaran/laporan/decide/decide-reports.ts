@@ -7,6 +7,7 @@ import { findStoredReports } from './find-stored.ts'
 import { matchRepeatedRow } from './match-repeated.ts'
 import { createUndatedMatcher } from './match-undated.ts'
 import { matchNewRow } from './match-new.ts'
+import { findInstalments } from './find-instalments.ts'
 
 /** Decides of each report whether it is new, repeated, advanced or corrected. Locks its regency until the act ends. */
 export async function decideReports(act: Act, all: readonly Placed[], sending: Sending): Promise<Outcome[]> {
@@ -49,11 +50,24 @@ async function matchStored(
       const match = matches.has(placed) ? null : matchRepeat(placed)
       if (match) matches.set(placed, match)
     }
+  const repeats = [...matches.values()].filter((one) => one !== null)
+  for (const repeat of sending.isCorrection ? [] : await findInstalments(act, kode_kabkota, repeats))
+    matches.set(repeat.placed, matchInstalment(pool, repeat))
   for (const placed of all.filter((one) => !matches.has(one)).toSorted(byDay)) {
     await pace()
     matches.set(placed, matchRepeatedRow(pool, placed, false) ?? matchNewRow(pool, placed))
   }
   return all.flatMap((placed) => matches.get(placed) ?? [])
+}
+
+/** It is a repeat, unless its sender says otherwise. */
+function matchInstalment(pool: ReportPool, repeat: Outcome): Outcome | null {
+  const { row } = repeat.placed.report
+  const firstInstalment = row.tanggal
+  if (!pool.sending.hasInstalments) return { ...repeat, firstInstalment }
+  row.tanggal = repeat.ownDay ?? row.tanggal
+  const match = matchNewRow(pool, repeat.placed)
+  return match && { ...match, rival: [], firstInstalment }
 }
 
 /** Who repeats a row in every column has the first claim to it, and who lacks its day the last. */

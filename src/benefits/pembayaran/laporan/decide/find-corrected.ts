@@ -1,4 +1,3 @@
-import { FAILED } from '../../keadaan.ts'
 import { findLastReportDay, type Index, type Search, type Shelf } from './shelf.ts'
 import type { Said, Stored, Report, Placed } from '../report-types.ts'
 import {
@@ -9,6 +8,7 @@ import {
   saysSameNews,
 } from './compare-news.ts'
 import { type ReportPool, isReportLocked, isSamePayer, isReportClaimed } from './report-pool.ts'
+import { FAILED_CODES } from '../../meaning/meaning.ts'
 
 /** One sender must not correct another account away, and what comes back from there says nothing of the payee's own money. */
 function mayCorrectAccount(old: Stored, report: Report): boolean {
@@ -49,7 +49,11 @@ export function findCorrectedReport(
   const isAgainstPaid = isCash || row.isImplied
   const sought: Said = isAgainstPaid ? { ...row, keadaan: 'dibayar' } : row
   // after a failure a payment is a second try, and so is a return after a payment
-  const since = findLastReportDay(shelves, sought.keadaan === 'dibayar' ? FAILED : ['dibayar'], row.tanggal)
+  const since = findLastReportDay(
+    shelves,
+    sought.keadaan === 'dibayar' ? FAILED_CODES : ['dibayar'],
+    row.tanggal,
+  )
   const isSecondTry = ({ keadaan, tanggal }: Stored): boolean =>
     keadaan === 'dibayar' ? tanggal <= since : tanggal < since
   const member = isCash ? null : one.individu_id

@@ -24,7 +24,7 @@ export async function findStoredReports(
     byIdsSql('pembayaran', column, uuidArray(ids), kode_kabkota)
   const query = sql<Stored>`
     select p.pembayaran_id, coalesce(p.individu_id, p.keluarga_id) as pemilik_id, coalesce(d.digabung_ke, p.disebut_id) as disebut_id,
-      p.program, p.periode, p.keadaan, p.kata_pengirim, p.tanggal, p.jumlah, p.lewat, p.jatuh_tempo, p.jumlah_bulan, p.berkas_id,
+      p.program, p.periode, p.keadaan, p.arti, p.kata_pengirim, p.tanggal, p.jumlah, p.lewat, p.jatuh_tempo, p.jumlah_bulan, p.berkas_id,
       p.kata_pengirim_enc, p.tanggal_ragu, p.baris, p.kiriman_id, p.mitra_id, p.ulangan, p.ditandai, p.berlaku,
       coalesce(p.putusan_susulan <> 'menunggu', false) or p.disangkal_pada is not null as "isDecided",
       p.disangkal_pada as "deniedAt", ${isDeniedSql('p')} as "isDenied"

@@ -1,5 +1,5 @@
 // A row without a date takes its file's, and a later export of the same payments has another. So such rows are compared without it.
-import { FAILED, KEADAAN_CODES, type KodeKeadaan } from '../../keadaan.ts'
+import { KEADAAN_CODES, type KodeKeadaan } from '../../keadaan.ts'
 import type { Outcome, Placed, Stored } from '../report-types.ts'
 import {
   indexByMember,
@@ -11,6 +11,7 @@ import {
 import { matchRepeatedRow } from './match-repeated.ts'
 import { holderKeyOf, isReportClaimed, isSamePayer, listShelfViews, type ReportPool } from './report-pool.ts'
 import { findLastReportDay, type Shelf } from './shelf.ts'
+import { codeOfReport, FAILED_CODES } from '../../meaning/meaning.ts'
 
 const BY_UNDATED_NEWS = indexByMember(undatedKeyOf)
 
@@ -21,7 +22,7 @@ export function createUndatedMatcher(
 ): (placed: Placed) => Outcome | null {
   const keyOf = ({ holder_id, report }: Placed, keadaan: KodeKeadaan): string =>
     `${holderKeyOf(holder_id, report.row)} ${keadaan}`
-  const inFile = new Set(all.map((placed) => keyOf(placed, placed.report.row.keadaan)))
+  const inFile = new Set(all.map((placed) => keyOf(placed, codeOfReport(placed.report.row))))
   return (placed) => {
     const { row } = placed.report
     const views = listShelfViews(pool, placed)
@@ -30,12 +31,13 @@ export function createUndatedMatcher(
       return null
     const shelves = views.map(({ shelf }) => shelf)
     // a file that has the later status too is a history, and repeats both
-    const overtaking = listOvertaking(row.keadaan).filter((one) => !inFile.has(keyOf(placed, one)))
-    const [stored] = findUndated(pool, placed, shelves, findLastReportDay(shelves, overtaking, row.tanggal))
+    const overtaking = listOvertaking(codeOfReport(row)).filter((one) => !inFile.has(keyOf(placed, one)))
+    const since = findLastReportDay(shelves, overtaking, row.tanggal)
+    const stored = findUndated(pool, placed, shelves, since)[0] ?? findWithoutAmount(pool, placed, shelves)
     const ownDay = row.tanggal
     row.tanggal = stored?.tanggal ?? ownDay
     const outcome = stored ? matchRepeatedRow(pool, placed, false) : null
-    if (outcome) return outcome
+    if (outcome) return ownDay === row.tanggal ? outcome : { ...outcome, ownDay }
     // a reversed file's placeholder stays reversed
     const undone = views.flatMap((view) => view.undone.get(undatedKeyOf(row)) ?? [])
     row.tanggal = (row.tanggal_ragu === 'kosong' && undone[0]?.tanggal) || ownDay
@@ -48,8 +50,18 @@ export function createUndatedMatcher(
  * would take back the payment that has made it good.
  */
 function listOvertaking(keadaan: KodeKeadaan): readonly KodeKeadaan[] {
-  if (keadaan === 'dibayar') return FAILED
-  return FAILED.includes(keadaan) ? [] : KEADAAN_CODES.filter((one) => one !== keadaan)
+  if (keadaan === 'dibayar') return FAILED_CODES
+  return FAILED_CODES.includes(keadaan) ? [] : KEADAAN_CODES.filter((one) => one !== keadaan)
+}
+
+/** Earlier releases kept no amount of an undated failure in its sender's words. A row that repeats one loses its own. */
+function findWithoutAmount(pool: ReportPool, placed: Placed, shelves: readonly Shelf[]): Stored | undefined {
+  const { row } = placed.report
+  if (row.arti !== 'gagal' || !row.tanggal_ragu || row.jumlah === null) return undefined
+  const bare = { ...placed, report: { ...placed.report, row: { ...row, jumlah: null } } }
+  const [stored] = findUndated(pool, bare, shelves, '')
+  if (stored) row.jumlah = null
+  return stored
 }
 
 /** `since`: the day on which earlier reports of this status were overtaken. */

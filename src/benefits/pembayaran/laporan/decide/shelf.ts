@@ -1,6 +1,7 @@
 import type { KodeKeadaan } from '../../keadaan.ts'
 import { groupSame, keyOfReport } from '../stored-reports.ts'
 import type { Stored } from '../report-types.ts'
+import { codeOfReport } from '../../meaning/meaning.ts'
 
 /** The rows of one report, as `groupSame` joins them. */
 export interface Group {
@@ -90,7 +91,7 @@ export class Shelf {
     }
     group.rows.push(row)
     this.#byId.set(row.pembayaran_id, { row, group })
-    this.days.set(row.keadaan, (this.days.get(row.keadaan) ?? new Set<string>()).add(row.tanggal))
+    this.days.getOrInsert(codeOfReport(row), new Set()).add(row.tanggal)
     return group
   }
 

@@ -6,10 +6,11 @@ import type { Replaced } from '../../../../core/table/table-replace.ts'
 import { isWellFormed } from '../../../../platform/lib/fields/nik.ts'
 import { isAcuan } from '../../receivers.ts'
 import { tellPlaces } from '../../../../core/perkara/tell-table.ts'
-import { FAILED, PASSED_ON } from '../../keadaan.ts'
+import { PASSED_ON } from '../../keadaan.ts'
 import type { PaymentRow, Named } from '../payment-row.ts'
 import { askReplacement, CONTRADICTION, REPLACEMENT } from '../ask-rows.ts'
 import { readNamed, type Remark } from './read-remarks.ts'
+import { meansFailed } from '../../meaning/meaning.ts'
 
 interface Said {
   remark: Remark
@@ -44,7 +45,7 @@ export function applyRemark(
   speaker: { answers: TableAnswers; byNik: boolean },
   { failed, replaced }: Remarked,
 ): void {
-  if (row.keadaan !== 'dibayar' && !FAILED.includes(row.keadaan)) return
+  if (row.keadaan !== 'dibayar' && !meansFailed(row)) return
   const { answers, byNik } = speaker
   const { remark, collector, replaced: first } = said
   const { baris, lembar } = row
@@ -92,6 +93,7 @@ export function listImplied(rows: readonly PaymentRow[]): PaymentRow[] {
       ...row,
       nik: asal,
       keadaan: 'lain',
+      arti: 'tak_dikenal',
       kata_pengirim: PASSED_ON,
       jumlah: null,
       isImplied: true,

@@ -2,10 +2,9 @@ import type { Account } from '../../../../platform/lib/formats/table/table-accou
 import { say } from '../../../../platform/lib/language.ts'
 import type { RowPlace } from '../../../../core/table/table-gather.ts'
 import { tellPlaces } from '../../../../core/perkara/tell-table.ts'
-import { BUT_ZERO, CARD_KEPT, saysPaid, saysRefused, saysTransferred } from '../../keadaan.ts'
-import { NOT_DELIVERED } from './payment-table.ts'
-import { NOT_PAID } from './read-row.ts'
+import { BUT_ZERO, CARD_KEPT, NOT_DELIVERED, NOT_PAID } from '../../keadaan.ts'
 import type { PaymentRow } from '../payment-row.ts'
+import type { WordedMeaning } from '../../meaning/meaning.ts'
 
 const FIRST_ROWS = 10
 
@@ -26,8 +25,8 @@ export interface PaymentSummary {
   fillers: RowPlace[]
   /** Paid rows without their day, or without their amount. */
   lacking: Record<'tanggal' | 'jumlah', { jumlah: number; first?: RowPlace }>
-  /** How many rows have each status that is not known. */
-  words: Map<string, number>
+  /** Each status in its sender's words, with how many rows have it. */
+  words: Map<string, { arti: WordedMeaning | null; rows: number }>
   /** The rows that say "paid" beside 0 or no amount. */
   withoutMoney: RowPlace[]
   /** The rows that have a `keterangan`. */
@@ -53,8 +52,8 @@ export function createPaymentSummary(): PaymentSummary {
 }
 
 /** It says "paid", and would count as paid if it had an amount. */
-export function lacksAmount({ kata_pengirim: kata }: Pick<PaymentRow, 'kata_pengirim'>): boolean {
-  return kata !== null && !kata.endsWith(BUT_ZERO) && saysPaid(kata)
+export function lacksAmount({ arti }: Pick<PaymentRow, 'arti'>): boolean {
+  return arti === 'tanpa_jumlah'
 }
 
 export function addToPaymentSummary(summary: PaymentSummary, row: PaymentRow): void {
@@ -76,15 +75,10 @@ export function addToPaymentSummary(summary: PaymentSummary, row: PaymentRow): v
   if (tanggal === '' && row.keadaan !== 'dibayar') summary.undated += 1
   if (row.keterangan) summary.doubted.push({ baris, lembar })
   if (kata === null || kata === CARD_KEPT || kata === NOT_DELIVERED) return
-  if (row.rekening && saysRefused(kata)) return
-  if (
-    kata === NOT_PAID ||
-    saysPaid(kata) ||
-    kata.endsWith(BUT_ZERO) ||
-    (row.rekening && saysTransferred(kata))
-  )
+  if (row.rekening && row.arti === 'gagal') return
+  if (kata === NOT_PAID || lacksAmount(row) || kata.endsWith(BUT_ZERO))
     summary.withoutMoney.push({ baris, lembar })
-  else summary.words.set(kata, (summary.words.get(kata) ?? 0) + 1)
+  else summary.words.getOrInsert(kata, { arti: row.arti, rows: 0 }).rows += 1
 }
 
 export function notePaymentSummary(
@@ -95,7 +89,7 @@ export function notePaymentSummary(
   if (fillers.length > 0)
     account.notes.push(say('tabel.pembayaran.bukan_tanggal', { baris: tellPlaces(fillers) }))
   if (undated > 0) account.notes.push(say('tabel.pembayaran.tanpa_tanggal', { jumlah: undated, hari }))
-  for (const [kata, count] of words) account.words.push({ kolom: 'keadaan', kata, rows: count })
+  for (const [kata, { rows }] of words) account.words.push({ kolom: 'keadaan', kata, rows })
   if (account.words.length > 0) account.notes.push(KEPT)
   if (withoutMoney.length > 0)
     account.notes.push(say('tabel.pembayaran.tanpa_uang', { baris: tellPlaces(withoutMoney) }))

@@ -9,13 +9,14 @@ import {
   CODES,
   findKeadaan,
   type KodeKeadaan,
-  saysPaid,
+  NOT_DELIVERED,
   tellKeadaan,
   UNCOLLECTED,
 } from '../../keadaan.ts'
 import { findTitledPeriods, isPeriod, namesNoMonth } from './read-period.ts'
 import { DTKS } from '../../../../core/kepesertaan/program-bantuan.ts'
 import { WAYS, type PaymentRow } from '../payment-row.ts'
+import { saysTransferred } from '../../meaning/read-status-word.ts'
 
 /** The form's field with the file. */
 export const FILE_FIELD = 'berkas_pembayaran'
@@ -35,8 +36,6 @@ const PEOPLE = ['nama_lengkap', 'nik_pengganti', 'nama_pengganti', 'nik_pengambi
 /** `tahap`: the number of a stage, in a file without the month. `tahun`: the year of a period that names none. */
 export type Column =
   (typeof COLUMNS)[number] | (typeof PEOPLE)[number] | 'tahap' | 'tahun' | 'no_kk' | 'nomor_rekening'
-/** For a failure that has no code. It is stored as `lain`, with these words. */
-export const NOT_DELIVERED = 'Gagal salur'
 /** How banks and programmes head the same columns. */
 const HEADINGS = {
   program:
@@ -81,11 +80,19 @@ const PAYERS: readonly (readonly [RegExp, (typeof WAYS)[number]])[] = [
   [/^bpjs(kesehatan)?$/, 'bpjs'],
 ]
 
-export function paymentTable({ choices: programs, find, local }: Programs): TableKind<Column> {
-  const states = [...statesOf(...CODES), { nilai: CARD_KEPT, label: CARD_KEPT }]
+const OWN_STATUSES: readonly string[] = [CARD_KEPT, NOT_DELIVERED]
+
+export function paymentTable({ choices: programs, find, local, statuses }: Programs): TableKind<Column> {
+  const states = [...statesOf(...CODES), ...OWN_STATUSES.map((nilai) => ({ nilai, label: nilai }))]
   const ways = WAYS.map((nilai) => ({ nilai, label: nilai }))
+  const mayBePaid = (word: string): boolean =>
+    statuses.read(word) === 'dibayar' || (statuses.hasOrders && saysTransferred(word))
   const isStatusKnown = (word: string): boolean =>
-    findKeadaan(word) !== undefined || saysPaid(word) || word === CARD_KEPT
+    findKeadaan(word) !== undefined ||
+    mayBePaid(word) ||
+    OWN_STATUSES.includes(word) ||
+    statuses.read(word) === 'diproses' ||
+    statuses.isAnswered(word)
   return {
     field: FILE_FIELD,
     door: 'pembayaran',
@@ -120,7 +127,7 @@ export function paymentTable({ choices: programs, find, local }: Programs): Tabl
       tellOut: (counted) => say('tabel.pembayaran.akibat', counted),
       doubt: (column, { names }) => (!names.includes('keadaan') && saysUnpaid(column) ? ['keadaan'] : []),
     },
-    isOut: (column, cell) => column === 'keadaan' && findKeadaan(cell) !== 'dibayar' && !saysPaid(cell),
+    isOut: (column, cell) => column === 'keadaan' && findKeadaan(cell) !== 'dibayar' && !mayBePaid(cell),
     status: {
       column: 'keadaan',
       choices: [

@@ -7,9 +7,10 @@ import { holdsNames } from '../../../../core/table/table-likeness.ts'
 import type { Reading } from '../../../../core/table/table-reading.ts'
 import type { FoundRow } from '../../../../core/table/table-gather.ts'
 import { UNPAID } from '../../../../core/table/table-titles.ts'
-import { findKeadaan, saysPaid } from '../../keadaan.ts'
-import { contradictsPaid, dropHarmless, FAILED_WORDS } from './contradiction.ts'
+import { findKeadaan } from '../../keadaan.ts'
+import { contradictsPaid, dropHarmless } from './contradiction.ts'
 import type { Named } from '../payment-row.ts'
+import { saysPaid } from '../../meaning/read-status-word.ts'
 
 /** What the cells of a row say that no column reads. */
 export interface Remark {
@@ -140,12 +141,4 @@ export function readNamed(...cells: readonly (string | undefined)[]): Named | nu
   const nama = NOBODY.test(headingKey(words)) ? '' : words
   // a number that is no NIK, such as a masked one, still says that there is somebody
   return nik || nama || /[1-9]\d{5}/.test(text) ? { nik, nama } : null
-}
-
-const REFUSED = /\b(?:exclude|tidak|tdk|belum|blm|non|meninggal|wafat|pindah|ganda|salah|beda|tutup)\b/i
-
-/** Whether a status in the sender's own words tells of a failure. Other unknown words say nothing about the money. */
-export function saysFailed(status: string): boolean {
-  const words = status.replaceAll('_', ' ')
-  return FAILED_WORDS.test(words) || REFUSED.test(words)
 }

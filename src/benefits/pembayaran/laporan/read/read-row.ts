@@ -8,17 +8,17 @@ import { isSeenOnSheet } from '../../../../core/table/sheet-answers.ts'
 import { chooseProgram, namesRound, type Programs, readRound } from '../programs.ts'
 import { isFillerDay } from '../filler-days.ts'
 import { readAccount } from '../transfer/account-number.ts'
-import { BUT_ZERO, FAILED, findKeadaan, saysPaid, saysTransferred } from '../../keadaan.ts'
+import { BUT_ZERO, findKeadaan, NOT_PAID } from '../../keadaan.ts'
 import { isPeriod, type Period, readPeriod } from './read-period.ts'
 import { isAcuan } from '../../receivers.ts'
 import { listPeriod } from '../../../../core/aturan/owed-months.ts'
 import { type Column, findPayerKind } from './payment-table.ts'
 import type { PaymentRow } from '../payment-row.ts'
+import { meansFailed, type ReportStatus } from '../../meaning/meaning.ts'
+import { saysTransferred } from '../../meaning/read-status-word.ts'
 
 const MOST_RUPIAH = 100_000_000
 const LONGEST_STATUS = 100
-/** The same for a row without money, of which nobody has said why. */
-export const NOT_PAID = 'Tidak dibayar (Rp0)'
 
 /** Who sends the file. `byNik`: may they name people by NIK? */
 export interface ReportSender {
@@ -37,7 +37,26 @@ export function isTransferRow(row: TableRow<Column>, known: RowContext): boolean
 }
 
 function isPaidWord(row: TableRow<Column>, known: RowContext): boolean {
-  return saysPaid(row.keadaan) || (isTransferRow(row, known) && saysTransferred(row.keadaan))
+  const { statuses } = known.programs
+  if (statuses.read(row.keadaan) === 'dibayar') return true
+  if (!saysTransferred(row.keadaan)) return false
+  if (isTransferRow(row, known)) return true
+  if (statuses.isAnswered(row.keadaan) || !Number(row.jumlah)) return false
+  const { program, period } = periodOf(row, known)
+  return period !== null && statuses.isOrdered(program, period.periode)
+}
+
+/** Here a report gets its meaning. */
+function readStatus(
+  row: TableRow<Column>,
+  known: RowContext,
+): ReportStatus & Pick<PaymentRow, 'kata_pengirim'> {
+  const isPaid = isPaidWord(row, known)
+  const kode = findKeadaan(row.keadaan) ?? (isPaid && Number(row.jumlah) ? 'dibayar' : undefined)
+  if (kode) return { keadaan: kode, arti: null, kata_pengirim: null }
+  const words = row.keadaan.replace(/\s+/g, ' ') + (isPaid && row.jumlah !== '' ? BUT_ZERO : '')
+  const arti = isPaid && row.jumlah === '' ? 'dibayar' : known.programs.statuses.read(words)
+  return { keadaan: 'lain', arti: arti === 'dibayar' ? 'tanpa_jumlah' : arti, kata_pengirim: words }
 }
 
 export interface RowContext extends ReportSender {
@@ -147,12 +166,13 @@ function periodOf(row: TableRow<Column>, known: RowContext): { program: string; 
 }
 
 export function readPaymentRow(row: RowPlace & TableRow<Column>, known: RowContext): PaymentRow {
-  const { baris, lembar, nik, keadaan, tanggal, jumlah, lewat, jatuh_tempo, jumlah_bulan } = row
-  const kode = findKeadaan(keadaan) ?? (isPaidWord(row, known) && Number(jumlah) ? 'dibayar' : undefined)
+  const { baris, lembar, nik, tanggal, jumlah, lewat, jatuh_tempo, jumlah_bulan } = row
+  const status = readStatus(row, known)
+  const isPaid = status.keadaan === 'dibayar'
   const { program, period } = periodOf(row, known)
   const isUndated = lacksDay(tanggal)
   // beside no day, the amount is what was due
-  const hasAmount = !isUndated || kode === 'dibayar' || (kode !== undefined && FAILED.includes(kode))
+  const hasAmount = !isUndated || isPaid || meansFailed(status)
   return {
     baris,
     lembar,
@@ -160,12 +180,9 @@ export function readPaymentRow(row: RowPlace & TableRow<Column>, known: RowConte
     periode: period?.periode ?? '',
     nama: row.nama_lengkap,
     tanggal: isUndated ? '' : tanggal,
-    ...(isUndated && kode === 'dibayar' && { tanggal_ragu: 'kosong', filler: tanggal }),
+    ...(isUndated && isPaid && { tanggal_ragu: 'kosong', filler: tanggal }),
     program,
-    keadaan: kode ?? 'lain',
-    kata_pengirim: kode
-      ? null
-      : keadaan.replace(/\s+/g, ' ') + (jumlah !== '' && isPaidWord(row, known) ? BUT_ZERO : ''),
+    ...status,
     // a bank writes 0 where nothing was paid
     jumlah: (hasAmount && Number(jumlah)) || null,
     lewat: findPayerKind(lewat),

@@ -6,13 +6,14 @@ import { openedSubjectKey } from '../../../../platform/keys/keys-store.ts'
 import type { Cell } from '../../../../platform/keys/keys.ts'
 import { mapPaced } from '../../../../platform/lib/memory/pace.ts'
 import { familyOn } from '../../payees/find-recipients.ts'
-import { FAILED } from '../../keadaan.ts'
 import { retractPayments, tellPayments } from '../../tell-payments.ts'
 import type { Report, Outcome } from '../report-types.ts'
 import { noteServed } from './note-served.ts'
 import type { Sending } from '../sending.ts'
 import { lockRemark, lockText } from '../../../../core/kepesertaan/payment-texts.ts'
 import { changeRows } from '../../../../platform/db/stale/note-stale.ts'
+import { meansFailed } from '../../meaning/meaning.ts'
+import { formatMeaning } from '../../meaning/meaning-store.ts'
 
 /** Stores decided reports, each once, and what follows from them: corrections, notes about who takes part, and messages. */
 export async function storeReports(
@@ -103,13 +104,14 @@ function formatRow(act: Act, match: Outcome, sending: Sending): object {
     meralat: replaced.length > 0 ? replaced : null,
     pengambil_id: collector && 'individu_id' in collector ? collector.individu_id : null,
     pengambil_enc: collector && 'nama' in collector ? encrypt(collector.nama) : null,
-    putusan_susulan: FAILED.includes(row.keadaan) ? 'menunggu' : null,
+    putusan_susulan: meansFailed(row) ? 'menunggu' : null,
     perlu_perintah: placed.report.needsOrder ?? true,
     berkas_id: sending.berkas_id,
     kiriman_id: sending.kiriman_id,
     mitra_id: sending.mitra_id,
     kode_kabkota: one.kode_kabkota,
     ...lockText(act, 'pembayaran', pembayaran_id, row.kata_pengirim),
+    ...(row.arti && formatMeaning(act, pembayaran_id, row.kata_pengirim ?? '', row.arti)),
     ...(row.keadaan === 'dibayar' && remark && lockRemark(act, pembayaran_id, remark)),
   }
 }

@@ -15,6 +15,7 @@ import { retractPayments } from '../../tell-payments.ts'
 import { lockReports, type Sending } from '../sending.ts'
 import type { StoredReport } from '../stored-reports.ts'
 import { changeRows } from '../../../../platform/db/stale/note-stale.ts'
+import { formatMeaning } from '../../meaning/meaning-store.ts'
 
 /** A new version of a file has from half to twice its rows, and leaves out at most this share of its sound ones. */
 const MOST_LEFT_OUT = 0.25
@@ -207,7 +208,12 @@ async function withdrawStored(
     act.tx,
   )
   const pembayaran_id = uuidFrom(meralat.join(), kiriman_id)
-  const unpaid = { keadaan: 'lain', jumlah: null, ...lockText(act, 'pembayaran', pembayaran_id, WITHDRAWN) }
+  const unpaid = {
+    keadaan: 'lain',
+    jumlah: null,
+    ...lockText(act, 'pembayaran', pembayaran_id, WITHDRAWN),
+    ...formatMeaning(act, pembayaran_id, WITHDRAWN, 'tak_dikenal'),
+  }
   const own = { pembayaran_id, ditandai: 'ralat', meralat, berkas_id, kiriman_id, mitra_id }
   await insertRows(act.tx, 'pembayaran', [{ ...rows[0], ...(!standing && unpaid), ...own }])
   await changeRows(

@@ -7,11 +7,11 @@ import { openReading } from '../../../../core/table/table-act.ts'
 import { withPlaces } from '../../../../core/table/table-choose.ts'
 import { UNREAD } from '../../../../core/table/table-columns.ts'
 import type { ReadColumn, Reading } from '../../../../core/table/table-reading.ts'
-import { saysRefused, saysTransferred } from '../../keadaan.ts'
 import { type Programs, tellProgram } from '../programs.ts'
 import { type Column, paymentTable } from '../read/payment-table.ts'
 import { findRound } from './find-round.ts'
 import { findTransferColumn, MOST_EXACT } from './headings.ts'
+import { readStatusWord, saysTransferred } from '../../meaning/read-status-word.ts'
 
 /** The sender can point to an account under a heading that is not known. */
 const LIKE_ACCOUNT = /rek|acc|tabungan|tujuan/i
@@ -69,7 +69,7 @@ function transferTable(programs: Programs): TableKind<Column> {
 }
 
 function isOutcome(word: string): boolean {
-  return saysTransferred(word) || saysRefused(word)
+  return saysTransferred(word) || readStatusWord(word) === 'gagal'
 }
 
 /** Answers what the file itself shows. A file with NIKs keeps the columns of its `plain` reading. */

@@ -14,7 +14,6 @@ import { uuidArray } from '../../../../platform/db/statements/by-ids.ts'
 import { DAY_MS } from '../../../../platform/lib/duration.ts'
 import { listPeriod, MONTHS_IN } from '../../../../core/aturan/owed-months.ts'
 import { FOR_PEOPLE } from '../../../../core/aturan/load-programs.ts'
-import { FAILED } from '../../keadaan.ts'
 import { type Claim, settleClaims } from '../../susulan/claims.ts'
 import { findArrears, isArrearsList, type StoredArrear } from '../../susulan/susulan-store.ts'
 import { periodOfList } from '../find-sent.ts'
@@ -25,6 +24,7 @@ import { openBook } from '../../reconcile/book.ts'
 import { settleLines } from '../../reconcile/reconcile.ts'
 import { findScheme } from '../../reconcile/scheme.ts'
 import { findCarriedBefore } from '../unplanned-sheets.ts'
+import { meansSql } from '../../meaning/meaning.ts'
 
 /** What a decision about a hand-over concerns. */
 export interface Reach {
@@ -214,7 +214,7 @@ export async function findCarriedTo(
 }
 
 /** Money has moved for these, or has come back and is `decideSusulan`'s to send again. */
-const MOVED = ['dibayar', 'tidak_transaksi', ...FAILED]
+const HAS_MOVED = meansSql('dibayar', 'tidak_diambil', 'kartu', 'gagal')
 
 async function withoutReported(act: Act, file: HandedFile, orders: SentOrder[]): Promise<SentOrder[]> {
   let open = orders
@@ -236,7 +236,7 @@ async function findReported(
   const isOwn = sql`kode_kabkota = ${kode_kabkota} and program = ${program}`
   const { rows: reports } = await sql<{ id: string; periode: string; months: number }>`
     select coalesce(individu_id, keluarga_id) as id, periode, coalesce(jumlah_bulan, 1) as months from pembayaran
-    where ${isOwn} and keadaan = any (${MOVED}::text[]) and periode <= ${listPeriod(program, periode).at(-1)}
+    where ${isOwn} and ${HAS_MOVED} and periode <= ${listPeriod(program, periode).at(-1)}
       and not ${isDeniedSql('pembayaran', { months: listPeriod(program, periode) })}
       and (periode >= ${periode} or jumlah_bulan > 1 and periode > ${addPeriode(periode, -MONTHS_IN.tahun)})`.execute(
     tx,

@@ -96,6 +96,7 @@ function listPaid(payments: readonly Payment[]): Payment[] {
       jatuh_tempo: one.jatuh_tempo,
       individu_id: one.individu_id,
       keluarga_id: one.keluarga_id,
+      arti: null,
       kata_pengirim: null,
       jumlah: null,
     }))

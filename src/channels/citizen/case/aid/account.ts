@@ -1,11 +1,10 @@
 import {
   type BookRow,
   findHeld,
-  KEADAAN,
   listBookRows,
   type PayDay,
   type Payment,
-  saysCardKept,
+  meaningOfReport,
 } from '../../../../benefits/pembayaran/public.ts'
 import { listPeriod, MONTHS_IN } from '../../../../core/aturan/owed-months.ts'
 import { PROGRAMS } from '../../../../core/aturan/load-programs.ts'
@@ -110,9 +109,11 @@ function addFormer(rows: readonly BookRow[], { former = [], whose, program }: Sh
   )
 }
 
-function isDoubt({ keadaan, kata_pengirim }: Payment): boolean {
-  if (keadaan === 'lain') return !saysCardKept(kata_pengirim ?? '')
-  return keadaan === 'exclude' || KEADAAN[keadaan].isServed === false
+function isDoubt(payment: Payment): boolean {
+  const meaning = meaningOfReport(payment)
+  // a sender's own words for "not paid" may say that she has died or moved
+  if (payment.keadaan === 'lain' && meaning === 'tertahan') return true
+  return ['dikeluarkan', 'tak_dikenal', 'tanpa_jumlah'].includes(meaning)
 }
 
 function findComing([newest]: readonly BookRow[], month: string): Account['coming'] {

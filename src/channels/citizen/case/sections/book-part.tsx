@@ -1,5 +1,10 @@
 import type { ComponentChildren, VNode } from 'preact'
-import { type BookRow, FAILED, type Payment } from '../../../../benefits/pembayaran/public.ts'
+import {
+  type BookRow,
+  meaningOfReport,
+  meansFailed,
+  type Payment,
+} from '../../../../benefits/pembayaran/public.ts'
 import { sayProgram } from '../../../../core/aturan/program-name.ts'
 import { formatMonths, formatTanggal } from '../../../../platform/lib/words/format.ts'
 import { addressOf, type Bahasa, fill, wordsIn } from '../../../../platform/lib/words/words.ts'
@@ -129,7 +134,7 @@ function sayPaid(
   if (isPaid) return buku.sudah
   if (isWrittenOff) return buku.batal
   if (arrear === 'menunggu' || arrear === 'gagal') return buku.belum
-  return news.every(({ keadaan }) => keadaan === 'lain' || keadaan === 'dibayar')
+  return news.every((one) => ['dibayar', 'tanpa_jumlah', 'tak_dikenal'].includes(meaningOfReport(one)))
     ? buku.tanpaKabar
     : buku.belum
 }
@@ -138,7 +143,7 @@ function sayNews(bahasa: Bahasa, { isCash, held }: Account, row: BookRow): strin
   const { saya } = wordsIn(bahasa)
   if (row.isWrittenOff) return formatWriteOff(bahasa, row)
   const isSettled = row.isPaid && row.owed !== null
-  const newest = row.news.find(({ keadaan }) => !(isSettled && FAILED.includes(keadaan)))
+  const newest = row.news.find((one) => !(isSettled && meansFailed(one)))
   if (!newest) return ''
   const { keadaan } = newest
   const tanggal = formatTanggal(bahasa, newest.tanggal)

@@ -1,4 +1,4 @@
-import { type Payment, saysCardKept } from '../../../../benefits/pembayaran/public.ts'
+import type { Payment } from '../../../../benefits/pembayaran/public.ts'
 import { listMonthsFrom } from '../../../../core/aturan/owed-months.ts'
 import { formatAngka, formatMonths, formatTanggal } from '../../../../platform/lib/words/format.ts'
 import { type Bahasa, fill, wordsIn } from '../../../../platform/lib/words/words.ts'
@@ -11,12 +11,9 @@ export function sayPaymentStatus(bahasa: Bahasa, payment: Payment): string {
   return fill(findPaymentWords(bahasa, payment).nama, { kata: kata_pengirim ?? '' })
 }
 
-function findPaymentWords(
-  bahasa: Bahasa,
-  { keadaan, kata_pengirim }: Payment,
-): { nama: string; langkah: string } {
+function findPaymentWords(bahasa: Bahasa, { keadaan, arti }: Payment): { nama: string; langkah: string } {
   const { pembayaran } = wordsIn(bahasa).kasus
-  return saysCardKept(kata_pengirim ?? '') ? pembayaran.kartu : pembayaran.keadaan[keadaan]
+  return arti === 'kartu' ? pembayaran.kartu : pembayaran.keadaan[keadaan]
 }
 
 /** Their step is a walk to the bank or the village office. */
