@@ -2,8 +2,9 @@ import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { after, test } from 'node:test'
 import { signDraft, termsOf } from '../../../test/support/aid/anggaran.ts'
-import { confirmNotes } from '../../../test/support/aid/catatan-bantuan.ts'
+import { confirmChanges, confirmNotes } from '../../../test/support/aid/catatan-bantuan.ts'
 import { createAnswerDesk, listOf } from '../../../test/support/aid/jawaban.ts'
+import { createOffice } from '../../../test/support/aid/paying-office.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
 import { createImporClient, fileForm } from '../../../test/support/files/impor.ts'
 import { readAnyText } from '../../../test/support/files/pdf-text.ts'
@@ -166,6 +167,27 @@ test('a list of another village checks nobody here, and an old one shows its yea
   assert.match(await read('hendra', there), /Dibandingkan dengan daftar PKH Maret 2025\./)
 })
 
+test('a recipient who moves in brings her new village no list', async () => {
+  const individu_id = await idOf('Euis')
+  const move = (kode_desa: string): Promise<void> =>
+    post('budi', 'individu/moveIndividu', {
+      individu_id,
+      kode_desa,
+      sekeluarga: true,
+      mulai: '2026-11-10',
+      bukti: 'Suratnya dilihat.',
+    })
+  await move(DESA)
+  await confirmChanges(regency)
+  assert.equal((await readDoubleAid())[0], 'tidak diperiksa')
+  assert.match(await readHome('rina'), /Daftar PKH, BPNT, dan PBI belum tercatat/)
+  await move(DESA_LAIN)
+  await confirmChanges(regency)
+  assert.match(await readHome('hendra'), /daftar PKH Maret 2025 \(hanya 1 dari 2 desa\)/)
+  for (const officer of ['hendra', 'ratna'] as const)
+    assert.match(await read(officer, `/bnba?wilayah=${DESA_LAIN}&menerima=PKH`), /daftar PKH Maret 2025\./)
+})
+
 test('a PKH list that is uploaded for the report finds two, once it is confirmed', async () => {
   await testDb.setJam('2026-12-20T09:00:00+07:00')
   await upload(['Sariyem', 'Karsih'], '2026-12-20', 'pkh')
@@ -200,4 +222,15 @@ test('a sealed recipient alone shows her village no list', async () => {
   await post('sri', 'individu/sealIndividu', { individu_id: await idOf('Sariyem'), diminta_oleh: 'diri' })
   for (const page of [await readHome('rina'), await read('rina', '/bnba?jaminan=tidak')])
     assert.match(page, /Daftar PBI belum tercatat/)
+})
+
+test('a recipient who comes from another regency brings no list either', async (t) => {
+  const office = await createOffice(t, 'PKH', true)
+  const { individu_id } = await office.add('Siti')
+  const readLists = async (wilayah: string): Promise<unknown> =>
+    (await office.ask('ratna', 'GET', `/api/v1/bnba?wilayah=${wilayah}&tidak_menerima=PKH`)).json()
+      .daftar_bantuan[0].desa
+  assert.equal(await readLists(DESA), 1)
+  await office.move(individu_id, true)
+  assert.equal(await readLists('3301012001'), 0)
 })

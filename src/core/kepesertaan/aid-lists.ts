@@ -1,6 +1,7 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { SCOPE, withScope } from '../../platform/db/scopes.ts'
+import { findVersionsBulk } from '../penduduk/open-individu.ts'
 import { factsSql } from './receives.ts'
 
 /** The register has been told who receives a programme in a region. Without one, nobody is known not to receive it. */
@@ -25,41 +26,89 @@ export interface AidKnowledge {
 const LIST_SOURCES: readonly string[] = ['impor', 'bpjs', 'program']
 const VILLAGE_DIGITS = 10
 
+/** A resident whose record has changed since a file named her, and its version when the file was stored. */
+interface Witness {
+  individu_id: string
+  versi: number
+}
+
+/** `doubted`: all whom it names in the village, if each of them may have moved in since. */
+type Candidate = AidList & { doubted: Witness[] | null }
+
 /**
  * The lists that reach into a regency or a part of it, the oldest first: the installation's own, the ministry's full answers,
- * and confirmed files. A file says no region, so it counts for each village in which it names somebody unprotected.
+ * and confirmed files. A file says no region, so it counts for each village in which it names somebody unprotected who lived
+ * there then, and still does.
  */
-export async function findAidLists(
+export function findAidLists(
   act: Act,
   kode_wilayah: string,
   programs: readonly string[],
 ): Promise<AidList[]> {
   const kode_kabkota = kode_wilayah.slice(0, 4)
-  const { rows } = await withScope(act, SCOPE.aidLists, () =>
-    sql<AidList>`select * from (
-      select program, kode_kabkota as kode_wilayah, left(periode, 7) || '-01' as tanggal from penetapan_program
-      where kode_kabkota = ${kode_kabkota}
+  return withScope(act, SCOPE.aidLists, async () => {
+    const { rows } = await sql<Candidate>`select * from (
+      select program, kode_kabkota as kode_wilayah, left(periode, 7) || '-01' as tanggal, null::jsonb as doubted
+      from penetapan_program where kode_kabkota = ${kode_kabkota}
       union
-      select program, kode_wilayah, tanggal::text from jawaban_kementerian
+      select program, kode_wilayah, tanggal::text, null from jawaban_kementerian
       where kode_kabkota = ${kode_kabkota} and cakupan = 'lengkap' and tahap = 'selesai'
       union
-      select b.program, i.kode_desa, b.tanggal_sumber::text from individu i
-      join (${listedSql(kode_kabkota, 'individu_id')}) b on b.individu_id = i.individu_id and b.kode_kabkota = i.kode_kabkota
-      where ${isResidentSql(kode_wilayah)}
-      union
-      select b.program, i.kode_desa, b.tanggal_sumber::text from individu i
-      join anggota_keluarga a on a.individu_id = i.individu_id and a.kode_kabkota = i.kode_kabkota
-      join (${listedSql(kode_kabkota, 'keluarga_id')}) b on b.keluarga_id = a.keluarga_id and b.kode_kabkota = a.kode_kabkota
-      where ${isResidentSql(kode_wilayah)} and (a.sampai is null or i.status_hidup = 'meninggal')) d
-      where program = any (${programs}::text[]) order by tanggal`.execute(act.tx),
+      select program, kode_desa, tanggal_sumber::text, case when bool_and(versi is not null)
+        then jsonb_agg(jsonb_build_object('individu_id', individu_id, 'versi', versi)) filter (where versi is not null) end
+      from (${namedSql(kode_wilayah)}) n group by 1, 2, 3) d
+      where program = any (${programs}::text[]) order by tanggal`.execute(act.tx)
+    // the village is among the encrypted facts, and one resident nearly always settles it
+    const unsettled = await findUnwitnessed(act, rows, 1)
+    const brought = new Set(await findUnwitnessed(act, unsettled, Infinity))
+    return rows.filter((one) => !brought.has(one)).map(({ doubted: _doubted, ...list }) => list)
+  })
+}
+
+/** The residents whom files name, with `versi` of `Witness` or null. */
+function namedSql(kode_wilayah: string): RawBuilder<unknown> {
+  const kode_kabkota = kode_wilayah.slice(0, 4)
+  const columns = sql`b.program, i.kode_desa, b.tanggal_sumber, i.individu_id, case when i.versi > 1 then coalesce(
+    (select min(v.versi) from individu_versi v where v.individu_id = i.individu_id and v.kode_kabkota = i.kode_kabkota
+      and v.kode_kabkota = ${kode_kabkota} and v.created_at > b.created_at),
+    case when i.tanggal_sumber > b.tanggal_sumber then i.versi end) end as versi`
+  return sql`select ${columns} from individu i
+    join (${listedSql(kode_kabkota, 'individu_id')}) b on b.individu_id = i.individu_id and b.kode_kabkota = i.kode_kabkota
+    where ${isResidentSql(kode_wilayah)}
+    union all
+    select ${columns} from individu i
+    join anggota_keluarga a on a.individu_id = i.individu_id and a.kode_kabkota = i.kode_kabkota
+    join (${listedSql(kode_kabkota, 'keluarga_id')}) b on b.keluarga_id = a.keluarga_id and b.kode_kabkota = a.kode_kabkota
+    where ${isResidentSql(kode_wilayah)} and (a.sampai is null or i.status_hidup = 'meninggal')`
+}
+
+/** The doubted lists of whose first `most` residents none lived in that village on the list's day, or in one that it succeeds. */
+async function findUnwitnessed(act: Act, all: readonly Candidate[], most: number): Promise<Candidate[]> {
+  const lists = all.filter(({ doubted }) => doubted)
+  if (lists.length === 0) return []
+  const askedOf = ({ doubted }: Candidate): Witness[] => doubted?.slice(0, most) ?? []
+  const versions = await findVersionsBulk(
+    act,
+    lists.flatMap(askedOf).map(({ individu_id }) => individu_id),
   )
-  return rows
+  const { rows } = await sql<{
+    kode: string
+    penerus: string[]
+  }>`select kode, penerus from desa_lama`.execute(act.tx)
+  const successors = new Map(rows.map(({ kode, penerus }) => [kode, penerus]))
+  return lists.filter((list) =>
+    askedOf(list).every(({ individu_id, versi }) => {
+      const known = versions.get(individu_id)?.filter((one) => one.versi <= versi) ?? []
+      const then = (known.findLast((one) => one.tanggal_sumber <= list.tanggal) ?? known[0])?.kode_desa ?? ''
+      return then !== list.kode_wilayah && !successors.get(then)?.includes(list.kode_wilayah)
+    }),
+  )
 }
 
 /** A file that was misread or taken back is no list. */
 function listedSql(kode_kabkota: string, holder: 'individu_id' | 'keluarga_id'): RawBuilder<unknown> {
   return sql`select * from (${factsSql({ kode_kabkota })}) l
-    where status = 'ikut' and sumber = any (${LIST_SOURCES}::text[]) and dasar_id is null
+    where status = 'ikut' and sumber = any (${LIST_SOURCES}::text[]) and dasar_id is null and pindah_id is null
       and not exists (select from kepesertaan r
         where ${sql.ref(`r.${holder}`)} = ${sql.ref(`l.${holder}`)} and r.kode_kabkota = l.kode_kabkota
           and r.kode_kabkota = ${kode_kabkota} and r.program = l.program and r.sumber = 'ralat'
