@@ -14,7 +14,7 @@ const IN_USE = `select kode from wilayah where tingkat = 2 union select '0000'`
 const LOST = /^(08|57|XX000)/
 
 /** Whether this error may come from a worker that is down. */
-function isLostWorker(error: unknown): boolean {
+export function isLostWorker(error: unknown): boolean {
   return isKnownCitus() && error instanceof pg.DatabaseError && LOST.test(error.code ?? '')
 }
 

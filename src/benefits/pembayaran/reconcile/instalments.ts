@@ -20,8 +20,11 @@ import type { PeriodReport } from './line.ts'
 
 /** What tells instalments from a second payment, where nobody here knows the amount. In rupiah for the period. */
 export interface AmountClues {
-  /** The holder's only payment of the period before, or else what the rule gives the members on record. */
+  /** The holder's only payment of the period before, with what has changed on record since; or else `onRecord`. */
   likely: number | undefined
+  /** That payment as it was, and what the rule gives the members on record: the ministry may follow either. */
+  paidBefore: number | undefined
+  onRecord: number | undefined
   /** What the rule can give anybody. */
   possible: ReadonlySet<number>
   /** Without an earlier payment: what the ministry gives if it knows only some of the members on record. */
@@ -31,12 +34,14 @@ export interface AmountClues {
 /** The rupiah of these payments that are instalments of one amount; 0 if one of them may be all of it. */
 export function sumInstalments({ clues, period }: Place, payments: readonly PeriodReport[]): number {
   if (!clues) return 0
-  const { likely, possible, forSomeMembers } = clues
+  const { likely, paidBefore, onRecord, possible, forSomeMembers } = clues
   const amounts = payments.map(({ jumlah }) => jumlah ?? 0)
   const total = sumBy(amounts, (one) => one)
   if (amounts.some((one) => forSomeMembers.has(one))) return 0
   if (total === likely) return total
-  if (amounts.some((one) => one === likely || possible.has(one))) return 0
+  if (amounts.some((one) => one === likely)) return 0
+  if (total === paidBefore || total === onRecord) return total
+  if (amounts.some((one) => possible.has(one))) return 0
   const isMonthly = new Set(payments.map(({ of }) => of.periode)).size === payments.length
   if ((isMonthly || payments.length === 2) && possible.has(total)) return total
   // the last monthly part is still to come
@@ -50,29 +55,42 @@ export async function addAmountClues(
   book: Book,
   all: readonly Pick<Evidence, 'place' | 'reports'>[],
 ): Promise<void> {
-  const { kode_kabkota, program } = book.scheme
   const doubted = all.flatMap(({ place, reports }) =>
     place.owed === null && reports.filter(({ of }) => of.keadaan === 'dibayar').length > 1 ? place : [],
   )
   for (const [period, places] of Map.groupBy(doubted, (place) => place.period)) {
-    const rules = await readDecided(act, { kode_kabkota, periode: period.periode })
-    const rule = rules.find((one) => one.program === program)
+    const rule = await findRule(act, book, period.periode)
     if (!rule || rule.komponen.length === 0) continue
     const forPeriod = (yearly: number): number =>
       Math.round((yearly * period.months.length) / MONTHS_IN.tahun)
     const possible = new Set(listYearlyAmounts(rule).map(forPeriod))
     const before = await findPaidBefore(act, book, period, places)
-    const priced = await priceRecordedMembers(act, book, { rule, period }, places)
+    const priced = await priceRecordedMembers(act, book, period.periode, places)
+    const [earlier] = listPeriod(rule.program, addPeriode(period.periode, -1))
+    const pricedBefore = earlier
+      ? await priceRecordedMembers(act, book, earlier, [...before.keys()], `${earlier}-01`)
+      : undefined
     for (const place of places) {
       const paidBefore = before.get(place)
-      const price = paidBefore ? undefined : priced.get(place.holder_id)
+      const price = priced.get(place.holder_id)
+      const onRecord = price?.all ? forPeriod(price.all) : undefined
+      const onRecordBefore = forPeriod(pricedBefore?.get(place.holder_id)?.all ?? 0)
+      // an earlier payment of today's amount has had the change already
+      const change = paidBefore === onRecord ? 0 : (onRecord ?? 0) - onRecordBefore
       place.clues = {
         possible,
-        likely: paidBefore ?? (price?.all ? forPeriod(price.all) : undefined),
-        forSomeMembers: new Set(price?.some.map(forPeriod)),
+        paidBefore,
+        onRecord,
+        likely: paidBefore && paidBefore + change > 0 ? paidBefore + change : (paidBefore ?? onRecord),
+        forSomeMembers: new Set(paidBefore ? [] : price?.some.map(forPeriod)),
       }
     }
   }
+}
+
+async function findRule(act: Act, { scheme }: Book, periode: string): Promise<Program | undefined> {
+  const rules = await readDecided(act, { kode_kabkota: scheme.kode_kabkota, periode })
+  return rules.find(({ program }) => program === scheme.program)
 }
 
 /** Every sum of as many components as may count. */
@@ -105,19 +123,26 @@ async function findPaidBefore(
 }
 
 /**
- * By family, rupiah a year for all its members, and for each choice of them. Hidden members don't count, or a sender could find
+ * By family, rupiah a year for today's members, and for each choice of them. Hidden members don't count, or a sender could find
  * them by trying amounts.
  */
 async function priceRecordedMembers(
   act: Act,
-  { scheme: { kode_kabkota }, hidden }: Book,
-  { rule, period: { periode } }: { rule: Program; period: Period },
+  book: Book,
+  periode: string,
   places: readonly Place[],
+  bornBy: string | null = null,
 ): Promise<Map<string, { all: number; some: number[] }>> {
+  const { kode_kabkota } = book.scheme
   const families = places.flatMap(({ keluarga_id }) => (keluarga_id ? { keluarga_id, kode_kabkota } : []))
   const all = families.length > 0 ? await findMembers(act, families, `${periode}-01`) : []
-  const members = all.filter(({ individu_id }) => !hidden.has(individu_id))
-  if (members.length === 0) return new Map()
+  const { rows: unborn } = await sql<{ individu_id: string }>`select individu_id from individu
+    where kode_kabkota = ${kode_kabkota} and tanggal_lahir > ${bornBy}::date
+      and individu_id = any (${all.map(({ individu_id }) => individu_id)}::uuid[])`.execute(act.tx)
+  const later = new Set(unborn.map(({ individu_id }) => individu_id))
+  const members = all.filter(({ individu_id }) => !book.hidden.has(individu_id) && !later.has(individu_id))
+  const rule = members.length > 0 && (await findRule(act, book, periode))
+  if (!rule) return new Map()
   const { rows } = await sql<AnswerRow>`with ${factsSql(members, periode)} ${answersSql(rule)}`.execute(
     act.tx,
   )

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { test, type TestContext } from 'node:test'
+import { Logger, runOnce } from 'graphile-worker'
 import { decreeFor } from '../../../../test/support/aid/anggaran.ts'
 import type { Family } from '../../../../test/support/aid/jawaban.ts'
 import { createMitra, createMitraApp } from '../../../../test/support/aid/mitra.ts'
@@ -10,8 +11,11 @@ import { sendOffice } from '../../../../test/support/cases.ts'
 import { findCard } from '../../../../test/support/citizen/aid-page.ts'
 import { caseWeb } from '../../../../test/support/citizen/case-web.ts'
 import { createSampleApp } from '../../../../test/support/citizen/citizen-app.ts'
+import { textOf } from '../../../../test/support/pages/visitor.ts'
 import { reportDeath } from '../../../../test/support/records/kematian.ts'
 import { act, actor, appointElsewhere } from '../../../../test/support/regency.ts'
+import { enqueueRecount, RECOUNT_JOB } from '../../../core/kepesertaan/enqueue-recount.ts'
+import { taskListOf } from '../../../main/worker/worker.ts'
 import { openAkses } from '../../../records/individu/akses.ts'
 import { recordPerkawinan } from '../../../records/individu/events/family-events.ts'
 import { openTahap } from '../../anggaran/open-tahap.ts'
@@ -333,4 +337,96 @@ test('a payment without a day is not dated by its neighbours, neither against a 
     assert.match(body, /tanggal tidak diketahui/, url)
     assert.doesNotMatch(body, /11 Desember 2026/, url)
   }
+})
+
+test('halves of a quarter whose amount has changed are parts, and the new amount twice is not', async (t) => {
+  const { add, decide, take, upload, read, regency } = await openOffice(t, 'PKH', true)
+  const elder = async (nama: string, born: string): Promise<Family> => {
+    const family = await add(nama, { head: ELDER, others: [`Kerabat ${nama}`] })
+    await regency.testDb.owner.query(
+      `with born as (update individu set tanggal_lahir = $2 where individu_id = $1)
+       update anggota_keluarga set dari = $2 where individu_id = $1`,
+      [family.others[0]?.individu_id, born],
+    )
+    return family
+  }
+  // an elder gets Rp600,000, and a child under seven Rp750,000
+  const [baby, twice] = [await elder('Lahir', '2026-08-15'), await elder('Ganda', '2026-08-15')]
+  const [learnt, unknown] = [await elder('Tahu', '2024-01-01'), await elder('Lain', '2026-08-15')]
+  const [grown, same] = [await elder('Besar', '2019-08-15'), await elder('Tetap', '1990-01-01')]
+  const cases: [Family, before: number, each: number, expected: string][] = [
+    [baby, 600_000, 675_000, '1350000'],
+    [twice, 600_000, 1_350_000, '2700000, dua_kali 1350000'],
+    // the ministry has learnt of the toddler only now, or counts somebody whom the register doesn't
+    [learnt, 600_000, 675_000, '1350000'],
+    [unknown, 750_000, 750_000, '1500000'],
+    [await elder('Dini', '2026-08-15'), 1_350_000, 1_050_000, '2100000, dua_kali 1050000'],
+    [grown, 1_350_000, 600_000, '1200000, dua_kali 600000'],
+    [same, 600_000, 600_000, '1200000, dua_kali 600000'],
+  ]
+  await decide('2026-12')
+  await take()
+  await upload(
+    '2026-12-28T10:00',
+    cases.flatMap(([{ nik }, before, each]): Row[] => [
+      [nik, '2026-07', '2026-08-10', before],
+      [nik, '2026-10', '2026-12-10', each],
+      [nik, '2026-10', '2026-12-20', each],
+    ]),
+  )
+  const found: string[] = []
+  for (const [family] of cases) found.push(await read(family, '2026-10'))
+  assert.deepEqual(
+    found,
+    cases.map((one) => one[3]),
+  )
+})
+
+test('a payment for a month without a rule is counted, and a programme that fails stops no other', async (t) => {
+  const { add, decide, pay, move, upload, ask, regency } = await openOffice(t, 'BPNT', true)
+  const { owner } = regency.testDb
+  const [siti, mover] = [await add('Siti'), await add('Pindah')]
+  await decide('2026-12')
+  await pay()
+  await move(mover.individu_id, true)
+  await upload('2027-01-10T10:00', [[siti.nik, '2027-01', '2027-01-09', 300_000]], 'BLT_DESA')
+  const readPaid = async (): Promise<string[]> =>
+    (
+      await owner.query(`select concat_ws(' ', program, periode, isi ->> 'paid') as paid from rekonsiliasi
+        where lengkap and kode_kabkota = '3201' and (isi ->> 'paid')::int > 0 order by 1`)
+    ).rows.map(({ paid }) => paid)
+  /** The job's third attempt, after which a failure is shown. */
+  const runQueued = async (): Promise<void> => {
+    await owner.query('delete from graphile_worker._private_jobs')
+    await act(regency, 'sistem', (own) => enqueueRecount(own, '3201'))
+    await owner.query('update graphile_worker._private_jobs set attempts = 2')
+    const jobs = taskListOf({
+      [RECOUNT_JOB]: { run: (isi) => runRecount(regency.setara, actor('sistem'), isi) },
+    })
+    await runOnce(
+      {
+        connectionString: regency.testDb.url('setara_pekerja'),
+        logger: new Logger(() => () => {}),
+        noHandleSignals: true,
+      },
+      jobs,
+    )
+  }
+  const all = ['BLT_DESA 2027-01 300000', 'BPNT 2026-12 400000']
+  for (const broken of ['BLT_DESA', 'BPNT']) {
+    await owner.query('delete from rekonsiliasi')
+    await owner.query(`alter table rekonsiliasi add constraint rusak check (program <> '${broken}')`)
+    await runQueued().finally(() => owner.query('alter table rekonsiliasi drop constraint rusak'))
+    const { body } = await ask('agus', 'GET', '/petugas/kantor')
+    assert.match(
+      textOf(body, ' '),
+      /Mencocokkan pembayaran.*Gagal 3 kali \(pembayaran\.rekonsiliasi 23514\)/s,
+    )
+    assert.deepEqual(
+      await readPaid(),
+      all.filter((one) => !one.startsWith(broken)),
+    )
+  }
+  await runRecount(regency.setara, actor('sistem'), {})
+  assert.deepEqual(await readPaid(), all)
 })

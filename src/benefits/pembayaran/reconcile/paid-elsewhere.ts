@@ -115,9 +115,9 @@ async function findTraces(
   return (person) => idsOf(person).flatMap((id) => byHolder.get(id) ?? [])
 }
 
-/** A sum for several months may begin a year before. */
+/** A sum for several months may begin a year before. A month without a rule has no period, and stands alone. */
 function isAskedSql({ program, periods }: AskedPeriods): RawBuilder<unknown> {
-  const months = periods.flatMap((periode) => listPeriod(program, periode)).toSorted()
+  const months = periods.flatMap((periode) => [periode, ...listPeriod(program, periode)]).toSorted()
   const [first = '', last] = [months[0], months.at(-1)]
   return sql`program = ${program} and periode between ${addPeriode(first, 1 - MONTHS_IN.tahun)} and ${last}`
 }

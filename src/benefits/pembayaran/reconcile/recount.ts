@@ -4,6 +4,7 @@ import { Type } from 'typebox'
 import { Value } from 'typebox/value'
 import { type Act, type ActDeps, runAct } from '../../../platform/audit/act.ts'
 import { insertRows } from '../../../platform/db/insert-rows.ts'
+import { isLostWorker } from '../../../platform/db/outage.ts'
 import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 import type { Actor } from '../../../platform/db/transaction.ts'
 import { enqueueRecount } from '../../../core/kepesertaan/enqueue-recount.ts'
@@ -25,22 +26,32 @@ const SMALL = 1000
 /** A report for three months is read once for all of them. */
 const PERIODS_AT_ONCE = 3
 
-/** Job pembayaran.rekonsiliasi, for one regency or for all. */
+/**
+ * Job pembayaran.rekonsiliasi, for one regency or for all. A step that fails stops no other. The job then fails at its end, so
+ * that the queue tries again and the status page shows it.
+ */
 export async function runRecount(deps: ActDeps, sistem: Actor, isi: unknown): Promise<void> {
+  const failures: unknown[] = []
+  const note = (error: unknown): undefined => {
+    // each further step would wait for that worker too
+    if (isLostWorker(error)) throw error
+    failures.push(error)
+  }
+  const attempt = <T>(step: (act: Act) => Promise<T>): Promise<T | undefined> =>
+    runAct(deps, sistem, step).catch(note)
   await adoptDownloads(deps)
   const regencies = Value.Check(Region, isi) ? [isi] : await runAct(deps, sistem, listRegencies)
   for (const { kode_kabkota } of regencies) {
-    await runAct(deps, sistem, (act) => correctLedger(act, kode_kabkota))
-    await runAct(deps, sistem, (act) => followCorrections(act, kode_kabkota))
-    await followComplaints(deps, sistem, kode_kabkota)
-    for (const { scheme, sources } of await runAct(deps, sistem, (act) => findStale(act, kode_kabkota))) {
+    await attempt((act) => correctLedger(act, kode_kabkota))
+    await attempt((act) => followCorrections(act, kode_kabkota))
+    await followComplaints(deps, sistem, kode_kabkota).catch(note)
+    for (const { scheme, sources } of (await attempt((act) => findStale(act, kode_kabkota))) ?? []) {
       const periods = [...sources.keys()].toSorted()
       for (let at = 0; at < periods.length; at += PERIODS_AT_ONCE)
-        await runAct(deps, sistem, (act) =>
-          recount(act, scheme, periods.slice(at, at + PERIODS_AT_ONCE), sources),
-        )
+        await attempt((act) => recount(act, scheme, periods.slice(at, at + PERIODS_AT_ONCE), sources))
     }
   }
+  if (failures.length > 0) throw failures[0]
 }
 
 /** Call it after changing what a programme owes or has paid in these months. A large one is left to the job: false. */
