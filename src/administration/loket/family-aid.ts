@@ -8,10 +8,11 @@ import { formatPeriode, formatTanggal } from '../../core/periode/calendar.ts'
 import type { Cell, Section } from '../../core/perkara/look.ts'
 import { NEIGHBOURS } from '../../platform/db/protection.ts'
 import {
-  AID_TONES,
   type Family,
+  formatAidState,
   formatLocalName,
   formatLocalState,
+  hasEnded,
   peopleOf,
 } from '../../records/individu/public.ts'
 import {
@@ -113,20 +114,26 @@ export async function findPlainRecipients(
 /** One row for each programme and state, with its last payment. */
 export function lookAid(act: Act, family: Family, { receives, payments, away, local }: Aid): Section {
   if (receives.length + local.length === 0) return { title: say('keluarga.tanpa_bantuan'), rows: [] }
-  const groups = Map.groupBy(receives, ({ program, status, isFollowed }) =>
-    [program, status, isFollowed].join(),
-  )
+  const { person, members } = family
+  const deceased =
+    person.status_hidup === 'meninggal'
+      ? { records: person.records, isLast: members.length === 0 }
+      : undefined
+  const stateOf = (one: Followed): Receives['status'] | 'berakhir' =>
+    one.status === 'ikut' && hasEnded(deceased, holderOf(one)) ? 'berakhir' : one.status
+  const groups = Map.groupBy(receives, (one) => [one.program, stateOf(one), one.isFollowed].join())
   const rows = [...groups.values()].flatMap((group): Cell[][] => {
     const [first] = group
     if (!first) return []
-    const isPending = group.every(({ tanggal_sumber }) => tanggal_sumber === null)
+    const isPending =
+      stateOf(first) !== 'berakhir' && group.every(({ tanggal_sumber }) => tanggal_sumber === null)
     const state: Cell = isPending
       ? {
           text: '',
           tag: say(first.isFollowed ? 'keluarga.ikut_pindah' : 'sebutan.sedang_didaftarkan'),
           tone: 'info',
         }
-      : { text: '', tag: say(`keadaan_bantuan.${first.status}`), tone: AID_TONES[first.status] }
+      : formatAidState(stateOf(first))
     // news of a family's aid that came under a sealed member's NIK is stored as hers
     const own = payments.filter(
       ({ program, individu_id }) =>
@@ -143,7 +150,7 @@ export function lookAid(act: Act, family: Family, { receives, payments, away, lo
     rows.push([
       formatLocalName(act, aid),
       holders,
-      formatLocalState(act, aid),
+      formatLocalState(act, aid, deceased),
       formatLastPayment(aid.payments),
     ])
   }

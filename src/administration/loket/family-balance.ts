@@ -46,8 +46,12 @@ export async function lookBalance(act: Act, family: Family, { payments }: Aid): 
 
 /** Newest first, without the columns that are empty. */
 function formatBalances(balances: readonly Balance[]): Section {
-  const sums = SUMS.filter((name) => balances.some((one) => one[name]))
-  const rows = balances
+  const parted = balances.map((one) => {
+    const writtenOff = one.writeOff?.jumlah ?? 0
+    return { ...one, cancelled: writtenOff, moved: one.cancelled - writtenOff }
+  })
+  const sums = [...SUMS, 'moved' as const].filter((name) => parted.some((one) => one[name]))
+  const rows = parted
     .filter((one) => sums.some((name) => one[name]))
     .toSorted((a, b) => b.months.join().localeCompare(a.months.join()) || a.program.localeCompare(b.program))
     .map((one) => [
@@ -74,7 +78,7 @@ export async function lookLocalBalance(act: Act, { local }: Aid): Promise<Sectio
     formatPeriode(one.periode),
     ...sums.map((name) => formatSum(one[name])),
   ])
-  const headings = sums.map((name) => say(name === 'cancelled' ? 'setempat.gugur' : `saldo.${name}`))
+  const headings = sums.map((name) => say(`saldo.${name}`))
   const columns = [say('label.program'), say('periode'), ...headings]
   return [{ title: say('setempat.saldo'), columns, rows, isFolded: true }]
 }

@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { enqueue } from '../../platform/db/jobs/enqueue.ts'
-import { IS_IN_FILE } from './hak/entries.ts'
+import { SCOPE, withScope } from '../../platform/db/scopes.ts'
 
 /** Job: compares what is owed with what was reported paid (src/benefits/pembayaran/reconcile). */
 export const RECOUNT_JOB = 'pembayaran.rekonsiliasi'
@@ -14,14 +14,21 @@ export function enqueueRecount({ tx }: Pick<Act, 'tx'>, kode_kabkota: string, ca
   return enqueue(tx, { nama: RECOUNT_JOB, isi: { kode_kabkota }, key: `${kode_kabkota} ${cause}`.trim() })
 }
 
-/** A local programme's payee has died, or lives after all. That line can't wait for the night. */
+/**
+ * Somebody has died, or lives after all. The lines of a payee, or of the last of a family, can't wait for the night. Any other
+ * death does: a large regency would be counted all day.
+ */
 export async function recountPayee(
-  act: Pick<Act, 'tx'>,
+  act: Act,
   { individu_id, kode_kabkota }: Record<'individu_id' | 'kode_kabkota', string>,
 ): Promise<void> {
-  const { rows } = await sql`select program from hak
-    where kode_kabkota = ${kode_kabkota} and individu_id = ${individu_id} and not (${IS_IN_FILE}) limit 1`.execute(
-    act.tx,
+  const own = sql`kode_kabkota = ${kode_kabkota} and individu_id = ${individu_id}`
+  const { rows } = await withScope(act, SCOPE.reconciliation, () =>
+    sql<{ isUrgent: boolean }>`select exists (select from hak where ${own}) or not exists (
+      select from anggota_keluarga where kode_kabkota = ${kode_kabkota} and sampai is null and individu_id <> ${individu_id}
+        and keluarga_id = (select keluarga_id from anggota_keluarga where ${own} order by dari desc limit 1)) as "isUrgent"`.execute(
+      act.tx,
+    ),
   )
-  if (rows.length > 0) await enqueueRecount(act, kode_kabkota, 'kematian')
+  if (rows[0]?.isUrgent) await enqueueRecount(act, kode_kabkota, 'kematian')
 }

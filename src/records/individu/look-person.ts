@@ -80,8 +80,8 @@ async function lookFamily(act: Act, person: Person, hari: string, before: Date):
   const { individu_id, records, kode_kabkota } = person
   // who has died is shown with the family that they left
   const isDead = person.status_hidup === 'meninggal'
-  const { rows } = await sql<{ keluarga_id: string }>`
-    select keluarga_id from anggota_keluarga
+  const { rows } = await sql<{ keluarga_id: string; sampai: string | null }>`
+    select keluarga_id, sampai from anggota_keluarga
     where individu_id = any (${records}::uuid[]) and kode_kabkota = ${kode_kabkota}
       and dari <= ${hari}::date and (sampai is null or sampai > ${hari}::date or ${isDead})
     order by coalesce(sampai <= ${hari}::date, false), individu_id <> ${individu_id}, dari desc limit 1`.execute(
@@ -89,7 +89,14 @@ async function lookFamily(act: Act, person: Person, hari: string, before: Date):
   )
   const keluarga_id = rows[0]?.keluarga_id
   const isNeighbour = NEIGHBOURS.includes(act.actor.peran)
-  const whose = { records, keluarga_id, serumah: [], kode_kabkota }
+  // on an earlier day she was still a member
+  const whose = {
+    records,
+    keluarga_id,
+    serumah: [],
+    kode_kabkota,
+    isDead: isDead && (rows[0]?.sampai ?? hari) <= hari,
+  }
   const aid = isNeighbour ? [] : await lookKepesertaan(act, whose, before)
   if (keluarga_id === undefined)
     return [{ title: 'Pada hari itu belum tercatat dalam keluarga', rows: [] }, ...aid]

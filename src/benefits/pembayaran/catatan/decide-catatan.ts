@@ -19,6 +19,7 @@ import { requireReportsStand } from '../laporan/store/note-served.ts'
 import { findActNote } from './act-notes.ts'
 import { requireConfirmed } from '../../../core/perkara/approval/approval.ts'
 import { settleNoted } from '../../../core/penduduk/ubahan/settle-changes.ts'
+import { enqueueRecount } from '../../../core/kepesertaan/enqueue-recount.ts'
 import { enqueuePassing } from '../../../core/kepesertaan/passed-on.ts'
 import { enqueueComparison } from '../../../core/penduduk/ubahan/ubahan.ts'
 import { findShown } from '../../penetapan/public.ts'
@@ -148,7 +149,7 @@ async function compareAgain(act: Act, notes: readonly Catatan[], diterima: boole
 
 /** What had to wait with the notes: places in the ledger, the listing of a file's recipients, rows for BPJS. */
 async function followNotes(act: Act, kode_kabkota: string, notes: readonly Catatan[]): Promise<void> {
-  const { bpjs = [], impor = [], ubahan = [], identitas } = Object.groupBy(notes, ({ jenis }) => jenis)
+  const { bpjs = [], impor = [], ubahan = [], identitas, hidup } = Object.groupBy(notes, ({ jenis }) => jenis)
   await settleNoted(
     act,
     kode_kabkota,
@@ -162,6 +163,7 @@ async function followNotes(act: Act, kode_kabkota: string, notes: readonly Catat
   for (const impor_id of new Set(impor.map(({ bundel_id }) => bundel_id)))
     await enqueueRecipients(act, impor_id, kode_kabkota)
   if (followsPeople(act, notes)) await enqueuePassing(act, kode_kabkota)
+  if (hidup) await enqueueRecount(act, kode_kabkota, 'kematian')
   if (identitas) await enqueue(act.tx, { nama: BPJS_JOB, isi: { kode_kabkota }, key: kode_kabkota })
   for (const note of notes) await findActNote(note)?.follow?.(act, note)
 }

@@ -2,6 +2,8 @@ import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { withPlan } from '../../../platform/db/plans.ts'
 import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
+import { findDeaths } from '../../../core/kepesertaan/payee/deaths.ts'
+import { lastDayOf } from '../recorded-places.ts'
 import { findPayeeDeaths, type PayeeDeath } from '../gone/date-first-reports.ts'
 import { readReports, type StoredReport } from '../laporan/stored-reports.ts'
 import type { Report } from '../susulan/settle.ts'
@@ -202,22 +204,35 @@ function shareReports(places: readonly Place[], reports: Reports): Reported[] {
   })
 }
 
-/** Recorded aid has no end of its own when a family's last member dies or leaves. */
-async function dropEmptied({ tx }: Act, { scheme }: Book, placed: readonly Reported[]): Promise<Reported[]> {
+/** Recorded aid has no end of its own when a family's last member dies or leaves. A death ends no period that was over. */
+async function dropEmptied(act: Act, { scheme }: Book, placed: readonly Reported[]): Promise<Reported[]> {
   const isUnseen = ({ place, reports }: Reported): boolean =>
     place.source === 'tercatat' && place.kode_desa === null && reports.length === 0
   const ids = [...new Set(placed.filter(isUnseen).map(({ place }) => place.holder_id))]
   if (ids.length === 0) return [...placed]
-  const isLiving = sql`i.kode_kabkota = ${scheme.kode_kabkota} and i.status_hidup = 'hidup' and i.digabung_ke is null`
-  const { rows } = await sql<{ id: string }>`
-    select a.keluarga_id as id from anggota_keluarga a
+  const { kode_kabkota } = scheme
+  const isHere = sql`i.kode_kabkota = ${kode_kabkota} and i.status_hidup in ('hidup', 'meninggal') and i.digabung_ke is null`
+  const person = sql`i.individu_id, i.status_hidup = 'hidup' as "isLiving"`
+  const { rows } = await sql<{ id: string; individu_id: string; isLiving: boolean; sampai: string | null }>`
+    select a.keluarga_id as id, ${person}, a.sampai from anggota_keluarga a
     join individu i on i.individu_id = a.individu_id and i.kode_kabkota = a.kode_kabkota
-    where a.keluarga_id = any (${ids}::uuid[]) and a.sampai is null and ${isLiving}
-    union select i.individu_id from individu i where i.individu_id = any (${ids}::uuid[]) and ${isLiving}`.execute(
-    tx,
+    where a.keluarga_id = any (${ids}::uuid[]) and (a.sampai is null or i.status_hidup = 'meninggal') and ${isHere}
+    union all select i.individu_id, ${person}, null from individu i where i.individu_id = any (${ids}::uuid[]) and ${isHere}`.execute(
+    act.tx,
   )
-  const living = new Set(rows.map(({ id }) => id))
-  return placed.filter((one) => !isUnseen(one) || living.has(one.place.holder_id))
+  const living = new Set(rows.flatMap(({ id, isLiving }) => (isLiving ? id : [])))
+  const dead = rows.filter(({ id }) => !living.has(id))
+  const deaths = await findDeaths(act, { kode_kabkota, individuIds: dead.map((one) => one.individu_id) })
+  const members = Map.groupBy(dead, ({ id }) => id)
+  const wasOutlived = ({ holder_id, period }: Place): boolean => {
+    const end = lastDayOf(period.months.at(-1) ?? period.periode)
+    return (members.get(holder_id) ?? []).some(({ individu_id, sampai }) => {
+      // a death without a day may have come long before its report
+      const death = deaths.get(individu_id)
+      return death?.isDated && death.tanggal > end && (sampai === null || sampai > end)
+    })
+  }
+  return placed.filter((one) => !isUnseen(one) || living.has(one.place.holder_id) || wasOutlived(one.place))
 }
 
 /** What was paid to these holders and counts for none of their places. */

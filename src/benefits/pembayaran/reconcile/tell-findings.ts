@@ -3,6 +3,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { recordAuditBulk } from '../../../platform/audit/audit-store.ts'
 import { inRegency } from '../../../platform/db/citus.ts'
 import { say } from '../../../platform/lib/language.ts'
+import { findDeaths } from '../../../core/kepesertaan/payee/deaths.ts'
 import { shownName } from '../../../core/penduduk/individu.ts'
 import { findListed } from '../../../core/penduduk/list-individu.ts'
 import { findFaktaBulk } from '../../../core/penduduk/open-individu.ts'
@@ -13,7 +14,7 @@ import { findVillages } from '../catatan/find-names.ts'
 import { formatReportDay, formatStatus } from '../format-status.ts'
 import type { StoredReport } from '../laporan/stored-reports.ts'
 import { findReplaced, type Replaced } from '../payment-store.ts'
-import type { Line, PeriodReport } from './line.ts'
+import { isAmong, type Line, type PeriodReport, SHORTFALLS } from './line.ts'
 import type { Listed } from './list-findings.ts'
 import { findRoundNumber, periodOf, type Scheme } from './scheme.ts'
 import { relationOrderSql } from '../../../core/penduduk/keluarga/head-keluarga.ts'
@@ -53,6 +54,7 @@ export async function tellFindings(act: Act, listed: readonly Listed[]): Promise
     act,
     lines.flatMap(({ reports }) => reports.flatMap(({ of }) => (of.ditandai === 'ralat' ? of.ids : []))),
   )
+  const deaths = await tellDeaths(act, people)
   return listed.map(({ line, finding }) => {
     const person = people.get(idOf(line))
     const hidden = line.hidesAmounts && say('lpj.tidak_dirinci')
@@ -61,6 +63,7 @@ export async function tellFindings(act: Act, listed: readonly Listed[]): Promise
     const answers = (finding.complaints ?? []).flatMap(({ asked }) =>
       asked ? say('buku.ditanya', { jawaban: say(`kata_penerima.${asked}`) }) : [],
     )
+    const death = isAmong(SHORTFALLS, finding.jenis) ? deaths.get(idOf(line)) : undefined
     return {
       line,
       finding,
@@ -74,21 +77,43 @@ export async function tellFindings(act: Act, listed: readonly Listed[]): Promise
           : (hidden ?? formatRupiah(line.paid)),
       reports: line.reports
         .map((one) => tellReport(hidden ? { ...one, jumlah: null } : one, replaced))
-        .concat(remarks, answers)
+        .concat(remarks, answers, death ?? [])
         .join('; '),
     }
   })
 }
 
-/** For each line that names only a family: its head, or else another member. */
+/** Of those whom the reader may name. A payment that is missing needs another question if its payee has died. */
+async function tellDeaths(
+  act: Act,
+  people: ReadonlyMap<string, { kode_desa: string }>,
+): Promise<Map<string, string>> {
+  const told = new Map<string, string>()
+  for (const [kode_kabkota, own] of Map.groupBy(people, ([, { kode_desa }]) => kode_desa.slice(0, 4))) {
+    const asked = { kode_kabkota, individuIds: own.map(([id]) => id) }
+    for (const [id, { isDated, tanggal }] of await withScope(act, SCOPE.reconciliation, () =>
+      findDeaths(act, asked),
+    ))
+      told.set(
+        id,
+        isDated
+          ? say('buku.meninggal_pada', { tanggal: formatTanggal(tanggal) })
+          : say('buku.tercatat_meninggal'),
+      )
+  }
+  return told
+}
+
+/** For each line that names only a family: its head, or else another member, or else the last who died. */
 async function findMembers({ tx }: Act, lines: readonly Line[]): Promise<Map<string, string>> {
   const ids = lines.flatMap(({ individu_id, keluarga_id }) => (individu_id ? [] : (keluarga_id ?? [])))
   if (ids.length === 0) return new Map()
   const { rows } = await sql<{ keluarga_id: string; individu_id: string }>`
     select a.keluarga_id, a.individu_id from anggota_keluarga a
     join individu i on i.individu_id = a.individu_id and i.kode_kabkota = a.kode_kabkota
-    where a.keluarga_id = any (${ids}::uuid[]) and a.sampai is null and ${inRegency(tx, 'a')}
-    order by i.protection_level = 'biasa', ${relationOrderSql()} desc, i.tanggal_lahir desc, a.individu_id`.execute(
+    where a.keluarga_id = any (${ids}::uuid[]) and (a.sampai is null or i.status_hidup = 'meninggal')
+      and ${inRegency(tx, 'a')}
+    order by i.protection_level = 'biasa', a.sampai, ${relationOrderSql()} desc, i.tanggal_lahir desc, a.individu_id`.execute(
     tx,
   )
   return new Map(rows.map(({ keluarga_id, individu_id }) => [keluarga_id, individu_id]))

@@ -14,6 +14,7 @@ import { textOf } from '../../../../test/support/pages/visitor.ts'
 import { reportAlive, reportDeath } from '../../../../test/support/records/kematian.ts'
 import { act, actor, type OfficerName } from '../../../../test/support/regency.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
+import { RECOUNT_JOB } from '../../../core/kepesertaan/enqueue-recount.ts'
 import { openAkses } from '../../../records/individu/akses.ts'
 import { confirmCatatan } from '../catatan/decide-catatan.ts'
 import { runRecount } from '../reconcile/recount.ts'
@@ -21,6 +22,7 @@ import { readTotals } from '../reconcile/totals.ts'
 import { runArrears } from '../susulan/follow-arrears.ts'
 
 const MONTH = '2026-12'
+const RECEIVES = /\(BPNT\) keluarganya menerima/
 const keterangan_temuan = 'Suratnya sudah dilihat.'
 
 async function createDesk(t: TestContext, program: 'BPNT' | 'PKH', isAlone: boolean) {
@@ -337,3 +339,49 @@ test('a village can’t tell a dead man’s sealed wife from one who has moved',
   for (const { individu_id } of [karto, parto]) await reportDeath(regency, individu_id, '2026-12-28')
   assert.deepEqual((await sumUp(program)).slice(0, 3), [0, 600, 0])
 })
+
+for (const [way, isAlone, hasList] of [
+  ['decided here', false, true],
+  ['recorded', true, true],
+  ['recorded, without a list', true, false],
+] as const)
+  test(`${way}: a lone death is counted at once, and her pages and findings say what became of her aid`, async (t) => {
+    const { regency, add, decide, take, report, sumUp, read } = await createDesk(t, 'BPNT', isAlone)
+    const [back, silent, paid] = [await add('Kembali'), await add('Senyap'), await add('Lunas')]
+    const widower = await add('Duda', { others: ['Anak Duda'] })
+    await decide(MONTH)
+    if (hasList) await take()
+    await report([back, 'dikembalikan', 200_000], [paid, 'dibayar', 200_000], [widower, 'dibayar', 200_000])
+    const takeRecounts = async (): Promise<number | null> =>
+      (
+        await regency.testDb.owner.query(`delete from graphile_worker._private_jobs where key ^@ $1`, [
+          RECOUNT_JOB,
+        ])
+      ).rowCount
+    const readText = async (path: string): Promise<string> =>
+      textOf(await read(path), ' ').replaceAll(/\s+/g, ' ')
+    await takeRecounts()
+    await reportDeath(regency, back.individu_id, '2026-12-05')
+    const recounts = await takeRecounts()
+    await regency.testDb.setJam('2027-01-10T09:00:00+07:00')
+    for (const one of [silent, widower]) await reportDeath(regency, one.individu_id, '2027-01-05')
+    const sums = await sumUp()
+    const page = await readText(`keluarga/${back.individu_id}?keperluan=diperiksa`)
+    const own = await readText(`individu/${back.individu_id}?keperluan=diperiksa`)
+    const unreported = await readText(`program/BPNT/temuan?periode=${MONTH}&jenis=tanpa_kabar`)
+    assert.equal(recounts, 1)
+    assert.deepEqual(sums, [400, 200, 200, 'tanpa_kabar 1'])
+    for (const text of [page, own]) {
+      assert.match(text, /\(BPNT\) (keluarganya )?berakhir/)
+      assert.doesNotMatch(text, /Ikut pindah/)
+    }
+    if (hasList) assert.match(page, /Gugur .*\(BPNT\) Desember 2026 Rp200\.000 Rp0 Rp200\.000/)
+    assert.match(await readText(`keluarga/${widower.individu_id}?keperluan=diperiksa`), RECEIVES)
+    assert.match(unreported, /Senyap.*Meninggal 5 Januari 2027/)
+
+    await reportAlive(regency, back.individu_id)
+    await takeRecounts()
+    await send(regency, 'hendra', confirmCatatan, { catatan_dipilih: [uuidFrom('hidup', back.individu_id)] })
+    assert.equal(await takeRecounts(), 1)
+    assert.match(await readText(`keluarga/${back.individu_id}?keperluan=diperiksa`), RECEIVES)
+  })

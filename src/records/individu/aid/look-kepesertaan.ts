@@ -4,11 +4,12 @@ import { say } from '../../../platform/lib/language.ts'
 import { PROGRAM_BANTUAN } from '../../../core/kepesertaan/program-bantuan.ts'
 import type { Receives } from '../../../core/kepesertaan/receives.ts'
 import { findFaktaBulk } from '../../../core/penduduk/open-individu.ts'
-import type { Cell, FindChoices, Section, Tone } from '../../../core/perkara/look.ts'
+import type { Cell, FindChoices, Section } from '../../../core/perkara/look.ts'
 import { tellSource } from '../tell-facts.ts'
 import { formatBantuan } from './look-catatan-bantuan.ts'
 import { findFollowed, type Followed } from '../../../core/kepesertaan/follow-payees.ts'
 import { findLocalAid } from '../../../core/kepesertaan/local-aid.ts'
+import { type Deceased, formatAidState, hasEnded } from './aid-state.ts'
 import { formatLocalName, formatLocalState } from './look-local-aid.ts'
 
 /** A person with all their records, and their family. */
@@ -18,14 +19,10 @@ interface Recipients {
   /** Other families in the same dwelling. */
   serumah: readonly string[]
   kode_kabkota: string
+  isDead?: boolean
 }
 
 const COLUMNS = ['label.program', 'label.untuk', 'label.keadaan', 'label.menurut', 'label.pada']
-export const AID_TONES: Readonly<Record<Receives['status'], Tone>> = {
-  ikut: 'good',
-  berhenti: 'info',
-  menolak: 'info',
-}
 
 /**
  * The aid of a person, their family, its other members and the families that live with them, from every programme, as the register
@@ -33,7 +30,7 @@ export const AID_TONES: Readonly<Record<Receives['status'], Tone>> = {
  */
 export async function lookKepesertaan(
   act: Act,
-  { records, keluarga_id, serumah, kode_kabkota }: Recipients,
+  { records, keluarga_id, serumah, kode_kabkota, isDead }: Recipients,
   before: Date | null = null,
 ): Promise<Section[]> {
   const own = keluarga_id === undefined ? [] : [keluarga_id]
@@ -47,6 +44,7 @@ export async function lookKepesertaan(
   if (found.length + local.length === 0) return []
   // they stand by name in the family too, where each can read that they were opened
   const facts = await findFaktaBulk(act, members)
+  const deceased = isDead ? { records, isLast: members.length === 0 } : undefined
   const whoOf = ({ keluarga_id: of, ...row }: Followed): string => {
     const individu_id = row.isFollowed ? row.penerima_id : row.individu_id
     if (individu_id === null)
@@ -59,13 +57,13 @@ export async function lookKepesertaan(
       title: say('lihat_individu.bantuan_menurut_catatan'),
       columns: COLUMNS.map((name) => say(name)),
       rows: [
-        ...found.map((row) => tellRow(row, whoOf(row))),
+        ...found.map((row) => tellRow(row, whoOf(row), deceased)),
         ...local.map((aid) => [
           formatLocalName(act, aid),
           records.includes(aid.individu_id)
             ? say('lihat_individu.orangnya')
             : (facts.get(aid.individu_id)?.nama_lengkap ?? say('sebutan.keluarganya')),
-          formatLocalState(act, aid),
+          formatLocalState(act, aid, deceased),
           say('setempat.menurut'),
           '',
         ]),
@@ -88,11 +86,12 @@ async function findOthers(
   return rows.map((row) => row.individu_id)
 }
 
-function tellRow({ program, status, sumber, tanggal_sumber }: Receives, who: string): Cell[] {
+function tellRow(row: Receives, who: string, deceased: Deceased | undefined): Cell[] {
+  const { program, status, sumber, tanggal_sumber, individu_id } = row
   return [
     formatBantuan(program),
     who,
-    { text: '', tag: say(`keadaan_bantuan.${status}`), tone: AID_TONES[status] },
+    formatAidState(status === 'ikut' && hasEnded(deceased, individu_id) ? 'berakhir' : status),
     tellSource(sumber),
     tanggal_sumber ?? say('lihat_individu.belum_dipastikan'),
   ]

@@ -5,6 +5,7 @@ import { type LocalAid, mayName, pickRound } from '../../../core/kepesertaan/loc
 import { formatPeriode } from '../../../core/periode/calendar.ts'
 import { periodeOf } from '../../../core/periode/wib.ts'
 import type { Cell } from '../../../core/perkara/look.ts'
+import { type Deceased, formatAidState, hasEnded } from './aid-state.ts'
 
 /** The programme's name, as far as this officer may read it. */
 export function formatLocalName({ actor }: Act, { anggaran }: LocalAid): string {
@@ -12,8 +13,10 @@ export function formatLocalName({ actor }: Act, { anggaran }: LocalAid): string 
 }
 
 /** Whether it goes on, what it gives and until when. */
-export function formatLocalState(act: Act, aid: LocalAid): Cell {
+export function formatLocalState(act: Act, aid: LocalAid, deceased?: Deceased): Cell {
   const { anggaran, rounds, isReceiving, isTwice } = aid
+  if (hasEnded(deceased, anggaran.unit === 'individu' ? aid.individu_id : null))
+    return formatAidState('berakhir')
   const tag = say(isReceiving ? 'keadaan_bantuan.ikut' : 'setempat.selesai')
   const tone = isReceiving ? 'good' : 'info'
   if (!mayName(act.actor, anggaran)) return { text: '', tag, tone }
