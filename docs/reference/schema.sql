@@ -4449,6 +4449,7 @@ create table pembayaran (
   arti text,
   arti_tanda uuid,
   kata_id uuid,
+  nama_id uuid,
   primary key (pembayaran_id, kode_kabkota),
   constraint pembayaran_arti check ((((arti is null) = (arti_tanda is null)) and ((arti is not null)
       or (kata_id is null)) and ((arti is null) or ((keadaan = 'lain')

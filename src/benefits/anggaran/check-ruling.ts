@@ -89,7 +89,7 @@ export async function checkOpenRounds(act: Act, state: State, ruling: Ruling): P
 }
 
 /** These holders' lines of a round. A write-off would also cancel what a later decree gives them. Problem anggaran.sudah_gugur. */
-export async function getChangeable(
+async function getChangeable(
   act: Act,
   anggaran: Anggaran,
   nomor: number,

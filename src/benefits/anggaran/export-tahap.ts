@@ -13,6 +13,7 @@ import { requireLogged, runAsSystem } from '../log/require-logged.ts'
 import { findNeeds } from '../../core/penduduk/akomodasi/akomodasi-store.ts'
 import { handoverOf, insertKeluar, noteCopied, refreshTotals, schemeOf } from '../pembayaran/public.ts'
 import { PROGRAM_PAGE, programAddress } from '../program/public.ts'
+import { HAND_OUT_KEY } from './divide-lines.ts'
 import { lockState, OWNERS } from './own-anggaran.ts'
 import { describeSheet, type Taken } from './print-sheet.ts'
 import { isDue, mayPay, type Payable, readPayout } from './read-payable.ts'
@@ -27,6 +28,7 @@ export const PAYOUT_QUERY = {
   sejak: Type.Optional(Periode),
   desa: Type.Optional(KodeDesa),
   daftar: Type.Optional(Type.Literal('dilindungi')),
+  pembagian: Type.Optional(Type.String({ pattern: HAND_OUT_KEY })),
 }
 
 export interface Meant {
@@ -36,11 +38,13 @@ export interface Meant {
   sejak?: string | undefined
   desa?: string | undefined
   daftar?: 'dilindungi' | undefined
+  /** One hand-out of unplanned aid. */
+  pembagian?: string | undefined
 }
 
 /** `what`: a file's name, or `tunai` for the page of ticks. */
 export function payoutAddress(
-  { program, periode, sejak, desa, daftar }: Meant,
+  { program, periode, sejak, desa, daftar, pembagian }: Meant,
   what: string,
   more: Readonly<Record<string, string>> = {},
 ): string {
@@ -48,6 +52,7 @@ export function payoutAddress(
     ...(sejak && { sejak }),
     ...(desa && { desa }),
     ...(daftar && { daftar }),
+    ...(pembagian && { pembagian }),
     ...more,
   })
   return `${PROGRAM_PAGE}/${program}/tahap/${periode}/${what}${query.size > 0 ? `?${query}` : ''}`
@@ -134,7 +139,12 @@ async function takeLines(
   const state = await lockState(act, anggaran.anggaran_id, 'second')
   const span = getSpan(state, meant)
   const kode_desa = anggaran.kode_desa ? undefined : meant.desa
-  const { lines: all, unnamed } = await readPayout(act, state, { ...span, isApart, kode_desa })
+  const { lines: all, unnamed } = await readPayout(act, state, {
+    ...span,
+    isApart,
+    kode_desa,
+    pembagian: meant.pembagian,
+  })
   // a bank is not told of whom it has never had to pay
   const own = all.filter(
     (one) => one.lewat === lewat && (lewat === 'tunai' || one.standing !== 'due' || isDue(one)),
@@ -144,7 +154,7 @@ async function takeLines(
   const lines = isCopy ? own : own.filter(({ standing }) => standing === 'due')
   const taken = { ...span, state, lines, unnamed, isCopy, isApart, isLook: meant.guna_daftar === 'lihat' }
   if (taken.isLook) return taken
-  await adoptLines(act, anggaran, all)
+  await adoptLines(act, anggaran, [...groupByLine(all).keys()])
   if (isCopy) await noteCopied(act, anggaran, lines.filter(isToPay))
   else await handOver(act, taken, kode_desa ?? anggaran.kode_kabkota)
   return taken
@@ -155,23 +165,26 @@ async function handOver(
   { state: { anggaran }, dari, lines, isApart }: Taken,
   region: string,
 ): Promise<void> {
-  const due = lines.filter(isDue)
+  const byLine = groupByLine(lines.filter(isDue))
+  const due = [...byLine.keys()]
   await insertKeluar(
     act,
     anggaran,
-    due.map((one) => ({
-      periode: one.periode,
-      holder_id: one.holder_id,
-      urutan: one.keluar.length + 1,
-      nama_id: one.signed.nama_id,
-      laporan_id: one.laporan_id,
-      jumlah: one.signed.jumlah,
-      sebelumnya: one.signed.jumlah - one.jumlah,
-      lewat: one.lewat,
-      terpisah: isApart,
-      // unplanned aid is given one by one, so one sheet says nothing about the next
-      kode_wilayah: one.tahap >= dari && !anggaran.mendadak ? region : null,
-    })),
+    [...byLine].flatMap(([whole, parts]) =>
+      parts.map((one, at) => ({
+        periode: one.periode,
+        holder_id: one.holder_id,
+        urutan: whole.keluar.length + at + 1,
+        nama_id: one.signed.nama_id,
+        laporan_id: one.laporan_id,
+        jumlah: one.signed.jumlah,
+        sebelumnya: one.signed.jumlah - one.jumlah,
+        lewat: one.lewat,
+        terpisah: isApart,
+        // unplanned aid is given one by one, so one sheet says nothing about the next
+        kode_wilayah: one.tahap >= dari && !anggaran.mendadak ? region : null,
+      })),
+    ),
   )
   await orderLines(act, anggaran, due, { dilindungi: isApart, waktu: act.now })
   await refreshTotals(
@@ -179,6 +192,11 @@ async function handOver(
     schemeOf(anggaran),
     due.map(({ periode }) => periode),
   )
+}
+
+/** A month's hand-outs share one order. */
+function groupByLine(lines: readonly Payable[]): Map<Payable, Payable[]> {
+  return Map.groupBy(lines, (one) => one.whole ?? one)
 }
 
 /** Writes the orders of lines that a release without orders has sent. */

@@ -11,7 +11,7 @@ import { Dasar, Uuid } from '../../core/perkara/fields.ts'
 import { findPerson } from '../../records/individu/public.ts'
 import { describeNama } from './add-penerima.ts'
 import { openRounds } from './book-rounds.ts'
-import { getChangeable, getCommitted } from './check-ruling.ts'
+import { getCommitted } from './check-ruling.ts'
 import { Nilai } from './create-anggaran.ts'
 import { recordAbout } from './draft-store.ts'
 import { findResidents } from './find-people.ts'
@@ -29,7 +29,7 @@ interface Aid {
 
 /**
  * Two officers give one unplanned aid. It is owed once, in the month in which it is confirmed; after the programme's year, in its last.
- * Problems: anggaran.lewat_pagu, anggaran.beku, anggaran.sudah_gugur, masukan.tidak_sah.
+ * Problems: anggaran.lewat_pagu, anggaran.beku, masukan.tidak_sah.
  */
 export const grantBantuan = defineOfficeAct('anggaran', 'grantBantuan', {
   ...BY_TWO,
@@ -105,7 +105,6 @@ async function describeAid(act: Act, state: State, aid: Aid): Promise<Ruling> {
       names.some((one) => one.individu_id === individu_id && lines[one.mulai_tahap - 1]?.has(individu_id)),
   )
   if (isGiven) throw refuse('nomor_permohonan', 'galat.permohonan_dipakai')
-  if (lines[tahap - 1]?.has(individu_id)) await getChangeable(act, anggaran, tahap, [individu_id])
   await getSubjectKey(act, individu_id)
   const own = { nama_id: aid.peristiwa_id, mulai_tahap: tahap, sampai_tahap: tahap }
   const nama = { ...describeNama(act, state, person, { nilai: aid.nilai_bantuan }), ...own }

@@ -369,7 +369,10 @@ test('a write-off swallows no aid that is given after it', async () => {
       keterangan_temuan: 'Sudah ditanyakan.',
     })
   await answer('gugur')
-  await assert.rejects(grant(sari, '470/6'), /sudah_gugur/)
+  await testDb.setJam('2026-11-12T09:30:00+07:00')
+  await grant(sari, '470/7', 30_000)
+  const { cancelled, outstanding } = await lineOf(MENDADAK, sari)
+  assert.deepEqual([cancelled, outstanding], [500_000, 30_000])
   await take(['budi'], 'endPenerima', MENDADAK, { tercantum_id: sari.individu_id, mulai_tahap: 11 })
   await assert.rejects(decree(OFFICE, MENDADAK), /sudah_gugur/)
   await testDb.setJam('2026-11-12T10:00:00+07:00')

@@ -16,6 +16,9 @@ import type { Payable, Payout } from './read-payable.ts'
 import { formatOwnRounds, formatSpan, type Joined, joinLines, type Span } from './joint-rounds.ts'
 import { formatHandover, formatNikAndCard, formatStanding, isToPay, listNamed } from './say-payable.ts'
 import { say, sayText } from '../../platform/lib/language.ts'
+import { looseKey } from '../../core/penduduk/cells/cell.ts'
+import type { Anggaran } from '../../core/kepesertaan/anggaran.ts'
+import { formatHandOut, keyOfHandOut } from './divide-lines.ts'
 import { findShelters } from './kejadian/event-grants.ts'
 import { findNoKkBulk } from '../../core/penduduk/keluarga/keluarga-store.ts'
 
@@ -38,15 +41,29 @@ export interface Taken extends Payout, Span {
   isLook: boolean
 }
 
-/** A table for each village, or for each shelter. The head's own list names no place. */
+/** The order of a sheet, which its ticks follow: by hand-out, shelter, village and name. */
+export async function sortForSheet(
+  act: Act,
+  anggaran: Anggaran,
+  lines: readonly Payable[],
+  isApart: boolean,
+): Promise<{ shelters: Map<string, string>; sorted: Payable[] }> {
+  const shelters = await findShelters(act, anggaran, anggaran.mendadak ? lines.map((one) => one.signed) : [])
+  const turnOf = ({ handOut }: Payable): number => handOut?.pembagian_ke ?? 0
+  const placeOf = ({ signed }: Payable): string => looseKey((!isApart && shelters.get(signed.nama_id)) || '')
+  const sorted = lines.toSorted((a, b) => turnOf(a) - turnOf(b) || placeOf(a).localeCompare(placeOf(b), 'id'))
+  return { shelters, sorted }
+}
+
+/** For each hand-out, a table for each village or shelter. The head's own list names no place. */
 export async function describeSheet(act: Act, taken: Taken, wilayah: WilayahList): Promise<Content> {
   const { state, lines, unnamed, isCopy, isApart, isLook } = taken
   const { anggaran } = state
-  const rows = joinLines(taken, lines, (one) => [isToPay(one), formatStanding(one)])
-  const shelters = await findShelters(act, anggaran, anggaran.mendadak ? lines.map((one) => one.signed) : [])
+  const { shelters, sorted } = await sortForSheet(act, anggaran, lines, isApart)
+  const rows = joinLines(taken, sorted, (one) => [isToPay(one), formatStanding(one)])
   const placeOf = ({ signed }: Payable): string =>
     shelters.get(signed.nama_id) || formatVillage(wilayah, anggaran.kode_desa ?? signed.kode_desa)
-  const villages = [...Map.groupBy(rows, ([one]) => (isApart ? '' : placeOf(one)))]
+  const villages = groupPages(rows, (one) => (isApart ? '' : placeOf(one)))
   const office = await describeOffice(
     act,
     anggaran.kode_kabkota,
@@ -100,6 +117,11 @@ export async function describeSheet(act: Act, taken: Taken, wilayah: WilayahList
   return { tables, print: { template: TEMPLATE, data: () => data } }
 }
 
+function groupPages(rows: readonly Joined[], placeOf: (one: Payable) => string): [string, Joined[]][] {
+  const handOuts = Map.groupBy(rows, ([one]) => keyOfHandOut(one.handOut))
+  return [...handOuts.values()].flatMap((own) => [...Map.groupBy(own, ([one]) => placeOf(one))])
+}
+
 /** By payee, the unconfirmed reports of a death or move that neighbours may read. */
 async function readMarks(act: Act, { state, lines }: Taken): Promise<Map<string, string>> {
   const individuIds = lines.filter(isToPay).map(({ signed }) => signed.individu_id)
@@ -127,7 +149,9 @@ function describeVillage({ anggaran, signed }: State, rows: readonly Joined[]): 
   const decrees = new Set(rows.flat().map((one) => one.signed.sk_id))
   const toPay = rows.filter(([one]) => isToPay(one))
   const rupiah = formatRupiah(sumBy(toPay.flat(), ({ jumlah }) => jumlah))
+  const handOut = rows[0]?.[0].handOut
   return {
+    pembagian: handOut ? formatHandOut(handOut) : '',
     dasar: signed
       .filter(({ sk_id }) => decrees.has(sk_id))
       .map(({ nomor, tanggal }) => `${nomor} tanggal ${formatTanggal(tanggal ?? '')}`)

@@ -23,6 +23,7 @@ import {
   SHORTFALLS,
   withoutWriteOff,
 } from '../pembayaran/public.ts'
+import { divideLine, findEventHandOuts, type HandOutName, keyOfHandOut } from './divide-lines.ts'
 import { findFailure } from './keluar-store.ts'
 import { isOwner, isServing, type State } from './own-anggaran.ts'
 import { findSecondPlaces } from './second-places.ts'
@@ -55,6 +56,9 @@ export interface Payable extends Place {
   kuasa: Kuasa | undefined
   /** `ganda`: another place of this round pays the same person. */
   withheld: Unpayable | 'ganda' | 'tanpa_perintah' | null
+  /** Unplanned aid has one of these lines for each hand-out. `whole` is then the month's, which has the order. */
+  handOut?: HandOutName
+  whole?: Payable
 }
 
 interface Place {
@@ -74,6 +78,8 @@ export interface Asked {
   kode_desa?: string | undefined
   /** Only their lines. */
   payees?: ReadonlySet<string>
+  /** Only this hand-out of unplanned aid, by `keyOfHandOut`. */
+  pembagian?: string | undefined
 }
 
 export interface Payout {
@@ -154,7 +160,31 @@ export async function readPayout(act: Act, state: State, asked: Asked): Promise<
   const keyOf = ({ signed, payee, periode }: Payable): string =>
     `${anggaran.kode_desa ?? signed.kode_desa} ${payee.fakta.nama_lengkap} ${signed.individu_id} ${periode}`
   const { compare } = new Intl.Collator('id')
-  return { unnamed: unnamed.size, lines: lines.toSorted((a, b) => compare(keyOf(a), keyOf(b))) }
+  lines.sort((a, b) => compare(keyOf(a), keyOf(b)))
+  return {
+    unnamed: unnamed.size,
+    lines: anggaran.mendadak ? await listHandOuts(act, state, asked, lines) : lines,
+  }
+}
+
+async function listHandOuts(
+  act: Act,
+  state: State,
+  asked: Asked,
+  lines: readonly Payable[],
+): Promise<Payable[]> {
+  const { anggaran, signed } = state
+  const events = await findEventHandOuts(act, anggaran)
+  const rows = new Map(signed.flatMap(({ names }) => names).map((one) => [one.nama_id, one]))
+  return lines
+    .flatMap((whole) =>
+      divideLine(whole, rows, events).map((part): Payable => {
+        const one = { ...whole, ...part, whole }
+        return { ...one, ...judgeLine(anggaran, one), isCarried: isCarried(part.line, SHORTFALLS) }
+      }),
+    )
+    .filter((one) => isAsked(asked, one.tahap) || one.isCarried)
+    .filter(({ handOut }) => !asked.pembagian || asked.pembagian === keyOfHandOut(handOut))
 }
 
 /** The round's places, and those of other rounds that may be carried forward. */
@@ -256,7 +286,6 @@ function judgeLine(
       : { ...gone, standing: 'back' }
   if (!last) return line.reports.length === 0 || anggaran.mendadak ? due : { ...gone, standing: 'out' }
   if (last.lewat === 'bank' || last.nama_id === signed.nama_id) return { ...gone, standing: 'out' }
-  // two officers have given further unplanned aid, or have amended cash that was not handed over
-  const isFurther = anggaran.mendadak && signed.ganti_id === null && signed.jumlah > last.jumlah
-  return isFurther ? { ...due, jumlah: Math.min(line.outstanding, signed.jumlah - last.jumlah) } : due
+  // two officers have amended cash that was not handed over
+  return due
 }

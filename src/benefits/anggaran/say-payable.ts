@@ -15,11 +15,6 @@ export function isToPay({ standing, withheld, line, keluar }: Payable): boolean 
   return withheld === null && (standing === 'due' || (standing === 'out' && !isPartlyPaid))
 }
 
-/** What a tick records. Unplanned aid that was given after the sheet was printed waits for the next tick. */
-export function sumToTick({ line, jumlah }: Payable): number {
-  return line.outstanding - jumlah || jumlah
-}
-
 export function findPayment({ line }: Payable): StoredReport | undefined {
   return line.paid > 0 ? line.reports.findLast(({ of }) => of.keadaan === 'dibayar')?.of : undefined
 }

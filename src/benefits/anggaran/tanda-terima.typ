@@ -16,7 +16,7 @@
 #for (tabel, bagian) in isi.tabel.zip(isi.bagian) {
   let kolom = tabel.kolom.filter(((nama, _)) => nama != "NIK")
   page(paper: "a4", margin: (x: 1.5cm, top: 1.5cm, bottom: 2.1cm), footer: context align(right, text(size: 8.5pt)[
-    #isi.judul. #isi.tahap. #bagian.tempat \
+    #isi.judul. #isi.tahap. #if bagian.pembagian != "" [#bagian.pembagian. ]#bagian.tempat \
     #isi.dicetak Memuat data pribadi. Halaman #counter(page).display() dari #counter(page).final().first()
   ]))[
     #align(center)[
@@ -25,6 +25,7 @@
       #pdf.artifact(line(length: 100%, stroke: 1.2pt))
       = #isi.judul
       #isi.tahap
+      #if bagian.pembagian != "" [\ *#bagian.pembagian*]
     ]
 
     #if bagian.tempat != "" [*#bagian.jenis:* #bagian.tempat \ ]

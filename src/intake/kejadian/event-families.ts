@@ -19,11 +19,13 @@ export interface Evacuee {
   fakta: IndividuVersi
   keluarga_id: string | null
   isSealed: boolean
+  /** The register says so. She stays on the list, because that record or her NIK may be wrong. */
+  isDead: boolean
 }
 
 /** People who were listed together. The sealed among them are a family of their own. */
 export interface EventFamily {
-  /** Who signs for it comes first: the first adult that was listed. */
+  /** Who signs for it comes first: the first living adult that was listed. */
   members: [Evacuee, ...Evacuee[]]
   listedAt: Date
   /** An earlier family that it may be, or be part of. */
@@ -42,7 +44,7 @@ interface ListedRow {
 export const GUESSED_YEARS_APART = 3
 
 /**
- * The living people of an event whom this session sees, each once, in the order of their listing. Writes no audit entry.
+ * The people of an event whom this session sees, each once, in the order of their listing. Writes no audit entry.
  * A withdrawn proposal takes its person off the list.
  */
 export async function readEventFamilies(
@@ -68,7 +70,9 @@ export async function readEventFamilies(
   for (const own of Map.groupBy(rows, partOf).values()) {
     const named = [...new Set(own.flatMap((row) => people.get(rootOf(row)) ?? []))]
     const fresh = named.filter(({ individu_id }) => !placed.has(individu_id))
-    const [payee, ...others] = fresh.toSorted((a, b) => Number(isChild(act, a)) - Number(isChild(act, b)))
+    const [payee, ...others] = fresh.toSorted(
+      (a, b) => Number(a.isDead) - Number(b.isDead) || Number(isChild(act, a)) - Number(isChild(act, b)),
+    )
     if (!payee || !own[0]) continue
     const twin = named.map(({ individu_id }) => placed.get(individu_id)).find(Boolean) ?? null
     const family: EventFamily = { members: [payee, ...others], listedAt: own[0].created_at, twin }
@@ -77,6 +81,11 @@ export async function readEventFamilies(
   }
   noteTwins(families)
   return families
+}
+
+/** Aid is only for them. */
+export function listLiving({ members }: EventFamily): Evacuee[] {
+  return members.filter(({ isDead }) => !isDead)
 }
 
 /**
@@ -136,19 +145,19 @@ async function readEvacuees(
   kode_kabkota: string,
   listed: ReadonlyMap<string, ListedRow[]>,
 ): Promise<Map<string, Evacuee>> {
-  const { rows } = await sql<{ individu_id: string; isSealed: boolean }>`
-    select individu_id, protection_level <> 'biasa' as "isSealed" from individu
+  const { rows } = await sql<Pick<Evacuee, 'individu_id' | 'isSealed' | 'isDead'>>`
+    select individu_id, protection_level <> 'biasa' as "isSealed", status_hidup = 'meninggal' as "isDead" from individu
     where individu_id = any (${[...listed.keys()]}::uuid[]) and kode_kabkota = ${kode_kabkota}
-      and status_hidup <> 'meninggal' and dihapus_pada is null`.execute(act.tx)
+      and dihapus_pada is null`.execute(act.tx)
   const facts = await findFaktaBulk(
     act,
     rows.map((row) => row.individu_id),
   )
   return new Map(
-    rows.flatMap(({ individu_id, isSealed }) => {
+    rows.flatMap(({ individu_id, ...marks }) => {
       const [fakta, listings = []] = [facts.get(individu_id), listed.get(individu_id)]
       const keluarga_id = listings[0]?.keluarga_id ?? null
-      return fakta ? [[individu_id, { individu_id, listings, fakta, keluarga_id, isSealed }] as const] : []
+      return fakta ? [[individu_id, { individu_id, listings, fakta, keluarga_id, ...marks }] as const] : []
     }),
   )
 }
@@ -161,8 +170,8 @@ function isChild({ now }: Act, { fakta }: Evacuee): boolean {
 function noteTwins(families: readonly EventFamily[]): void {
   const seen = new Map<string, { family: EventFamily; person: Evacuee }[]>()
   for (const family of families) {
-    const { members } = family
-    const { isSealed } = members[0]
+    const members = listLiving(family)
+    const { isSealed } = family.members[0]
     // who is sealed apart from her family gets aid of her own
     const sure = members.flatMap((one) =>
       listSureKeys(one).flatMap((key) =>
@@ -180,7 +189,7 @@ function noteTwins(families: readonly EventFamily[]): void {
     )
     const namesakes = alike.filter(({ family: other, arePayees }) => {
       const shared = alike.filter((one) => one.family === other).length
-      return arePayees || shared * 2 >= Math.min(members.length, other.members.length)
+      return arePayees || shared * 2 >= Math.min(members.length, listLiving(other).length)
     })
     const twins = [...sure, ...namesakes].map((one) => one.family)
     // a sealed twin comes first, because only the head may decide about it

@@ -115,7 +115,7 @@ function formatRow(
   const { tempat = '', kerusakan, mendesak = [] } = emergency
   const [payee] = family.members
   const cells = [
-    shownName(person.fakta),
+    shownName(person.fakta) + (person.isDead ? ' (tercatat meninggal, periksa)' : ''),
     tanggal_lahir && Number.parseInt(todayOf(act), 10) - Number.parseInt(tanggal_lahir, 10),
     shownName(payee.fakta),
     tempat,

@@ -14,9 +14,11 @@ import {
   type Signed,
 } from '../../../../test/support/office-client.ts'
 import { mainOf, textOf } from '../../../../test/support/pages/visitor.ts'
+import { reportDeath } from '../../../../test/support/records/kematian.ts'
 import { act, createRegency, DESA, runWithout } from '../../../../test/support/regency.ts'
 import { seal } from '../../../../test/support/twin/people.ts'
 import { readItems } from '../../../core/work/read-work.ts'
+import { getOwnScheme, openBook, reconcile } from '../../pembayaran/public.ts'
 import { readTotals } from '../../pembayaran/reconcile/totals.ts'
 import { EVENT_AID_WORK } from './event-work.ts'
 
@@ -76,7 +78,9 @@ async function openFlood(nama: string, terms: object = {}) {
   return {
     kejadian_id,
     anggaran_id,
+    program,
     round,
+    ticks: (pembagian: number) => `${round}/tunai?pembagian=${pembagian}_${kejadian_id}`,
     page: `/petugas/anggaran/grantKejadian?kejadian_id=${kejadian_id}`,
     async list(orang: object[], more: object = {}, who: Signed = 'asep') {
       await later()
@@ -116,8 +120,9 @@ async function openFlood(nama: string, terms: object = {}) {
   }
 }
 
-const handOut = (anggaran_id: string, lines: readonly { individu_id: string }[], who: Signed = 'budi') =>
-  post([who], 'anggaran/recordTunai', {
+const handOut = (anggaran_id: string, lines: readonly { individu_id: string }[], more: object = {}) =>
+  post(['budi'], 'anggaran/recordTunai', {
+    ...more,
     anggaran_id,
     periode: '2026-11',
     tanggal_serah: DAY,
@@ -126,6 +131,25 @@ const handOut = (anggaran_id: string, lines: readonly { individu_id: string }[],
       hasil_tunai: 'diserahkan',
     })),
   })
+
+const listNames = (text: string): string[] => [...new Set(text.match(/Warga Ka[a-z]+/g))]
+
+/** Ticks everybody on a hand-out's page, except who is absent. Returns the page's text. */
+async function tickPage(url: string, absent: readonly string[] = [], unticked: readonly string[] = []) {
+  await later()
+  const { body } = await ask('budi', 'GET', url)
+  const rows = [...body.matchAll(/name="serah" value="([^"]+)".*?(Warga [A-Z][a-z]+)/gs)]
+  const ticks = rows
+    .filter(([, , nama = '']) => !unticked.includes(nama))
+    .map(([, key = '', nama = '']): [string, string] => [absent.includes(nama) ? 'tidak' : 'serah', key])
+  const sent = await postForm(app, 'budi', url, [
+    ['peristiwa_id', randomUUID()],
+    ['tanggal_serah', DAY],
+    ...ticks,
+  ])
+  assert.equal(sent.statusCode, 303, textOf(sent.body))
+  return textOf(mainOf(body), ' ')
+}
 
 const syllable = (n: number): string =>
   'bcdgjklmnprstw'.charAt(n % 14) + 'aiueo'.charAt(Math.floor(n / 14) % 5)
@@ -206,13 +230,150 @@ test('a telephone that sends late gets into the next batch, and a second distrib
   await flood.grant()
   await handOut(flood.anggaran_id, await flood.listLines())
   await flood.grant({ pembagian_ke: 2, nilai_bantuan: 50_000 })
-  assert.match(await read('hendra', flood.page), /Sudah menerima 0 0 \D+ 2 3 /)
+  assert.match(await read('hendra', flood.page), /Sudah menerima 2 3 /)
   assert.deepEqual(await told(), ['Ibu Dulu 200000', 'Ibu Dulu 50000', 'Pak Susul 250000', 'Pak Susul 50000'])
   await handOut(
     flood.anggaran_id,
     (await flood.listLines()).filter(({ nilai }) => nilai === 50_000),
   )
   assert.deepEqual(await flood.sumUp(), [550_000])
+})
+
+test('three hand-outs agree on page, sheets and year’s report, whoever is absent from which', async () => {
+  const flood = await openFlood('Banjir Tiga Kali')
+  // a family for each pattern: at each hand-out it comes, is ticked as absent, or is passed over
+  const names = Array.from({ length: 27 }, (_, n) => `Warga Ka${syllable(n)}${syllable(n + 9)}`)
+  const doing = (what: number, at: number) => names.filter((_, n) => Math.floor(n / 3 ** at) % 3 === what)
+  for (const [at, tempat] of ['Tenda Utara', 'Balai Warga'].entries())
+    await flood.upload(
+      ['Nama,Usia', ...names.filter((_, n) => n % 2 === at).map((one) => `${one},40`)],
+      tempat,
+    )
+  // two equal amounts on one day must not be taken for a repeat
+  const amounts = [250_000, 100_000, 100_000]
+  const rupiah = (sum: number) => `Rp${sum.toLocaleString('id')}`
+  const totals = async () =>
+    (await act(regency, 'hendra', (own) => readTotals(own, sql`program = ${flood.program}`)))[0]
+  let paid = 0
+  for (const [at, nilai_bantuan] of amounts.entries()) {
+    const before = (await totals())?.open ?? []
+    await flood.grant({ pembagian_ke: at + 1, nilai_bantuan })
+    assert.deepEqual((await totals())?.open, before, 'granting finds nothing')
+    const sheet = await print('budi', `${flood.round}/tanda-terima.pdf`)
+    const page = await tickPage(flood.ticks(at + 1), doing(1, at), doing(2, at))
+    paid += 9 * nilai_bantuan
+    assert.equal((await totals())?.paid, paid)
+    for (const text of [sheet, page])
+      assert.deepEqual([...new Set(text.match(/Kali, pembagian ke-\d/g))], [`Kali, pembagian ke-${at + 1}`])
+    for (const count of [13, 14])
+      assert.ok(sheet.includes(`${count} bantuan, ${rupiah(count * nilai_bantuan)}`))
+    assert.equal(page.split(rupiah(nilai_bantuan)).length - 1, names.length)
+    assert.deepEqual(listNames(page), listNames(sheet))
+  }
+  const absent = new Set([0, 1, 2].flatMap((at) => doing(1, at)))
+  assert.deepEqual(
+    (await totals())?.open.map(({ jenis, count, rupiah: sum }) => [jenis, count, sum]),
+    [['tidak_dipakai', absent.size, paid]],
+  )
+  const page = await read('hendra', flood.page)
+  assert.match(page, /Sudah menerima 19 19 /)
+  assert.match(page, /ke-1 27 9 Rp2\.250\.000 .*ke-2 27 9 Rp900\.000 .*ke-3 27 9 Rp900\.000/)
+  assert.match(
+    await read('budi', `${flood.round}/tunai`),
+    /ke-1 18 dari 27 .*ke-2 18 dari 27 .*ke-3 18 dari 27/,
+  )
+  const report = await read('hendra', `/petugas/program/${flood.program}/laporan`)
+  assert.match(report, /Hak 12\.150\.000 Dibayar 4\.050\.000 /)
+  assert.match(report, /Penyelesaian Belum diambil 19 4\.050\.000 Belum dijawab November 2026 Keputusan/)
+  // who comes late gets the hand-out that she has missed
+  await tickPage(flood.ticks(1))
+  assert.equal((await totals())?.paid, paid + 18 * 250_000)
+})
+
+test('who missed the first hand-out and took the second is booked with the second alone', async () => {
+  const flood = await openFlood('Banjir Terlewat')
+  const { kejadian_id, anggaran_id } = flood
+  await flood.upload(['Nama,Usia', 'Warga Absen,40', 'Warga Hadir,40'], 'Masjid')
+  await flood.grant()
+  const both = await flood.listLines()
+  await print('budi', `${flood.round}/tanda-terima.pdf`)
+  await handOut(anggaran_id, both.slice(1))
+  await flood.grant({ pembagian_ke: 2, nilai_bantuan: 50_000 })
+  await print('budi', `${flood.round}/tanda-terima.pdf`)
+  await assert.rejects(handOut(anggaran_id, both), /penerima_tunai\.0\.tercantum_id/)
+  await handOut(anggaran_id, both, { kejadian_id, pembagian_ke: 2 })
+  assert.deepEqual(await flood.sumUp(), [350_000])
+  const copy = await print('budi', `${flood.round}/tanda-terima.pdf`)
+  assert.match(copy, /ke-1.*1 bantuan, Rp250\.000.*ke-2.*0 bantuan/s)
+  // ticks that name no hand-out, as they were stored before, are found by their amounts
+  await testDb.owner.query('update pembayaran set nama_id = null where program = $1', [flood.program])
+  assert.match(await read('hendra', flood.page), /ke-1 2 1 Rp250\.000 .*ke-2 2 2 Rp100\.000/)
+  await assert.rejects(
+    post(['budi'], 'pembayaran/closeTahap', { program: flood.program, periode: '2026-11' }),
+    /belum_dilaporkan/,
+  )
+})
+
+test('an answer about a missed hand-out holds for that one only', async () => {
+  const flood = await openFlood('Banjir Gugur')
+  const { program } = flood
+  await flood.upload(['Nama,Usia', 'Warga Jauh,40'], 'Masjid')
+  const answer = async (jawaban_temuan: string) => {
+    await later()
+    const asked = { program, periode: '2026-11', jenis_temuan: 'tidak_dipakai' }
+    const [line] = await act(regency, 'hendra', async (own) =>
+      reconcile(own, await openBook(own, await getOwnScheme(own, program), ['2026-11']), [payee]),
+    )
+    const temuan_id = line?.findings[0]?.temuan_id
+    const said = { ...asked, temuan_id, jawaban_temuan, keterangan_temuan: 'Sudah ditanyakan ke posko.' }
+    await post(['budi', 'hendra'], 'pembayaran/resolveTemuan', said)
+  }
+  const account = async () => {
+    const [one] = await act(regency, 'hendra', (own) => readTotals(own, sql`program = ${program}`))
+    return [one?.paid, one?.outstanding, one?.cancelled, ...(one?.open ?? []).map(({ rupiah }) => rupiah)]
+  }
+  const sheet = () => print('budi', `${flood.round}/tanda-terima.pdf`)
+  await flood.grant()
+  const payee = (await flood.listLines())[0]?.individu_id ?? ''
+  await tickPage(flood.ticks(1), ['Warga Jauh'])
+  await flood.grant({ pembagian_ke: 2, nilai_bantuan: 50_000 })
+  await answer('gugur')
+  assert.deepEqual(await account(), [0, 50_000, 250_000])
+  await flood.grant({ pembagian_ke: 3, nilai_bantuan: 20_000 })
+  assert.match(await sheet(), /ke-2.*1 bantuan, Rp50\.000.*ke-3.*1 bantuan, Rp20\.000/s)
+  await tickPage(flood.ticks(2), ['Warga Jauh'])
+  await tickPage(flood.ticks(3))
+  assert.deepEqual(await account(), [20_000, 50_000, 250_000, 50_000])
+  await answer('dibawa')
+  assert.match(await sheet(), /ke-2.*1 bantuan, Rp50\.000/s)
+  assert.deepEqual((await read('hendra', `/petugas/program/${program}`)).match(/baris: Rp[\d.]+/g), [
+    'baris: Rp20.000',
+    'baris: Rp50.000',
+  ])
+  await tickPage(flood.ticks(2))
+  assert.deepEqual(await account(), [70_000, 0, 250_000])
+})
+
+test('an evacuee who is recorded as dead stays on the list, marked, and nothing is granted for her', async () => {
+  const [alone, mother] = [
+    await createFamily(regency, 'Nenek Sunyi', DESA),
+    await createFamily(regency, 'Ibu Tiada', DESA),
+  ]
+  await reportDeath(regency, alone.individu_id)
+  const flood = await openFlood('Banjir Duka')
+  await flood.list([{ nama_lengkap: 'Nenek Sunyi', nik: alone.nik, kebutuhan_mendesak: ['obat'] }])
+  await flood.list([
+    { nama_lengkap: 'Ibu Tiada', nik: mother.nik },
+    { nama_lengkap: 'Pak Duda', umur: 50 },
+  ])
+  await reportDeath(regency, mother.individu_id)
+  const page = await read('budi', flood.page)
+  assert.match(page, /Terdata 2 3 .*Menunggu 1 2 .*Tercatat meninggal 1 1 .*Nenek Sunyi.*Ibu Tiada/)
+  const needs = await print('budi', `/petugas/pendataan/${flood.kejadian_id}/kebutuhan.pdf`)
+  assert.match(needs, /Nenek Sunyi\s+\(tercatat\s+meninggal/)
+  const told = async () => (await flood.listLines()).map(({ nama, nilai }) => `${nama} ${nilai}`)
+  await flood.grant({ dihitung_per: 'orang' })
+  assert.deepEqual(await told(), ['Pak Duda 250000'])
 })
 
 test('a registered recipient is recognised, keeps her aid, and gets goods without a finding', async () => {
@@ -381,4 +542,32 @@ test('who was met needs no visit, and another officer verifies', async () => {
   assert.match(await read('hendra', `/petugas/kasus/${perkara_id}`), /Hamil/)
   await assert.rejects(post(['budi'], `perkara/${perkara_id}/verifyUsulan`, { ke: 'layak' }))
   await post(['yanto.verifikator'], `perkara/${perkara_id}/verifyUsulan`, { ke: 'layak' })
+})
+
+test('a tick is corrected for its hand-out alone, and silence is a finding once that hand-out is overdue', async () => {
+  const flood = await openFlood('Banjir Akhir')
+  const { kejadian_id, anggaran_id, program } = flood
+  const report = async () =>
+    /Penyelesaian (.*) Keputusan/.exec(await read('hendra', `/petugas/program/${program}/laporan`))?.[1] ?? ''
+  await flood.upload(['Nama,Usia', 'Warga Rajin,40', 'Warga Diam,40'], 'Masjid')
+  for (const pembagian_ke of [1, 2]) {
+    await flood.grant({ pembagian_ke })
+    await tickPage(flood.ticks(pembagian_ke), [], ['Warga Diam'])
+  }
+  await testDb.setJam('2026-11-28T09:00:00+07:00')
+  const third = { kejadian_id, anggaran_id, pembagian_ke: 3, nilai_bantuan: 10_000, dihitung_per: 'keluarga' }
+  await post(['budi', 'hendra'], 'anggaran/grantKejadian', {
+    ...third,
+    terdata_sampai: '2026-11-28T00:00:00Z',
+  })
+  assert.equal(await report(), '')
+  await testDb.setJam('2026-12-01T09:00:00+07:00')
+  assert.match(await report(), /^\D+ 1 500\.000 Belum dijawab November 2026$/)
+  await testDb.setJam('2026-12-13T09:00:00+07:00')
+  assert.match(await report(), /^\D+ 2 520\.000 Belum dijawab November 2026$/)
+  const { body } = await ask('budi', 'GET', flood.ticks(1))
+  const [, url = '', key = ''] = /href="([^"]*ralat=([^"]*))"/.exec(body) ?? assert.fail(textOf(body))
+  const sent = { peristiwa_id: randomUUID(), tanggal_serah: DAY, tidak: key }
+  await postForm(app, 'budi', url.replaceAll('&amp;', '&'), sent)
+  assert.match(await read('hendra', flood.page), /ke-1 2 0 Rp0 .*ke-2 2 1 Rp250\.000 /)
 })

@@ -114,6 +114,7 @@ export function isDueForAid(
   batch: AidBatch,
 ): boolean {
   const { anggaran_id, pembagian_ke = 1, beri_juga = [], terdata_sampai } = batch
+  if (payee.isDead) return false
   if (grants.some((one) => one.anggaran_id === anggaran_id && one.pembagian === pembagian_ke)) return false
   // two officers who have given it aid before have settled the doubt
   const isSettled =

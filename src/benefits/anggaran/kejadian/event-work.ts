@@ -33,7 +33,8 @@ async function findUnaidedEvacuees(act: Act): Promise<WorkItem[]> {
   const items: WorkItem[] = []
   for (const [perkara_id, subject] of events) {
     const waiting = (await readAidedFamilies(act, perkara_id, kode_kabkota)).filter(
-      (one) => one.grants.length === 0 && one.listedAt > since && isShownFamily(act, one),
+      (one) =>
+        one.grants.length === 0 && !one.members[0].isDead && one.listedAt > since && isShownFamily(act, one),
     )
     const [first] = waiting
     const href = eventAidAddress(perkara_id)

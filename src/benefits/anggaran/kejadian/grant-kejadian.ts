@@ -5,22 +5,22 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import type { Anggaran } from '../../../core/kepesertaan/anggaran.ts'
-import { listLines, type Ruling } from '../../../core/kepesertaan/keputusan.ts'
+import type { Ruling } from '../../../core/kepesertaan/keputusan.ts'
 import { todayOf } from '../../../core/periode/local-day.ts'
 import { defineOfficeAct, type OfficeInput } from '../../../core/perkara/act.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
 import { type Kejadian, readKejadian } from '../../../intake/kejadian/details.ts'
-import type { EventFamily } from '../../../intake/kejadian/event-families.ts'
+import { type EventFamily, listLiving } from '../../../intake/kejadian/event-families.ts'
 import { Nilai } from '../create-anggaran.ts'
 import { describeNama } from '../add-penerima.ts'
-import { getChangeable, getCommitted } from '../check-ruling.ts'
+import { getCommitted } from '../check-ruling.ts'
+import { MOST_HAND_OUTS } from '../divide-lines.ts'
 import { findResidents } from '../find-people.ts'
 import { confirmUnplanned, getUnplannedRound } from '../grant-bantuan.ts'
 import { lockState, refuse, type State } from '../own-anggaran.ts'
 import { insertEventGrants, isDueForAid, isShownFamily, readAidedFamilies } from './event-grants.ts'
 import { aboutEventAid, lookEventBatch } from './look-event-aid.ts'
 
-const MOST_DISTRIBUTIONS = 99
 const MOST_DOUBTED = 500
 
 const FIELDS = {
@@ -28,7 +28,7 @@ const FIELDS = {
   anggaran_id: Uuid,
   nilai_bantuan: Nilai,
   dihitung_per: Type.Enum(['keluarga', 'orang']),
-  pembagian_ke: Type.Optional(Type.Integer({ minimum: 1, maximum: MOST_DISTRIBUTIONS })),
+  pembagian_ke: Type.Optional(Type.Integer({ minimum: 1, maximum: MOST_HAND_OUTS })),
   /** Families that may be listed twice, and are not. Each is named by its payee's listing. */
   beri_juga: Type.Optional(Type.Array(Uuid, { maxItems: MOST_DOUBTED, uniqueItems: true })),
   /** Who is listed later is not in this batch, so both officers read the same names. */
@@ -83,7 +83,7 @@ async function describeBatch(
   state: State,
   batch: Batch,
 ): Promise<{ ruling: Ruling; granted: GrantedFamily[]; dasar: string }> {
-  const { anggaran, signed } = state
+  const { anggaran } = state
   const tahap = getUnplannedRound(act, state)
   const { dasar } = await getAidableEvent(act, anggaran, batch)
   const due = (await readAidedFamilies(act, batch.kejadian_id, anggaran.kode_kabkota)).filter((one) =>
@@ -95,13 +95,10 @@ async function describeBatch(
     findResidents(act, anggaran, sql`i.individu_id = any (${payees}::uuid[])`),
   )
   const byId = new Map(residents.map((one) => [one.individu_id, one]))
-  const lines = listLines(anggaran, signed, tahap)
-  const again = payees.filter((id) => lines.has(id))
-  if (again.length > 0) await getChangeable(act, anggaran, tahap, again)
   const granted = due.flatMap((family) => {
     const person = byId.get(family.members[0].individu_id)
     if (!person) return []
-    const nilai = batch.nilai_bantuan * (batch.dihitung_per === 'orang' ? family.members.length : 1)
+    const nilai = batch.nilai_bantuan * (batch.dihitung_per === 'orang' ? listLiving(family).length : 1)
     const nama_id = uuidFrom(batch.peristiwa_id, person.individu_id)
     const nama = {
       ...describeNama(act, state, person, { nilai }),

@@ -3,7 +3,7 @@ import { recordAuditBulk } from '../../../platform/audit/audit-store.ts'
 import type { Keperluan } from '../../../platform/audit/keperluan.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
-import { listRounds } from '../../../core/kepesertaan/anggaran.ts'
+import { type Anggaran, listRounds } from '../../../core/kepesertaan/anggaran.ts'
 import { shownName } from '../../../core/penduduk/individu.ts'
 import { todayOf } from '../../../core/periode/local-day.ts'
 import type { Cell, LookAbout, Section } from '../../../core/perkara/look.ts'
@@ -12,9 +12,10 @@ import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
 import { readKejadian } from '../../../intake/kejadian/details.ts'
 import { URGENT_NEEDS } from '../../../intake/kejadian/emergency.ts'
 import { type NeedyEvacuee, readEventNeeds } from '../../../intake/kejadian/export-needs.ts'
-import type { Evacuee, EventFamily } from '../../../intake/kejadian/event-families.ts'
+import { type Evacuee, type EventFamily, listLiving } from '../../../intake/kejadian/event-families.ts'
 import { formatRupiah, openBook, reconcile, schemeOf } from '../../pembayaran/public.ts'
 import { programAddress } from '../../program/public.ts'
+import { formatHandOut } from '../divide-lines.ts'
 import { getState, listOwn } from '../own-anggaran.ts'
 import { actAddress } from '../say-anggaran.ts'
 import {
@@ -27,9 +28,9 @@ import {
 import type { GrantedFamily } from './grant-kejadian.ts'
 
 /** How far a family's emergency aid is. `ragu`: it may be listed twice, and waits for the officers' word. */
-type Progress = 'diterima' | 'ditetapkan' | 'menunggu' | 'ragu'
+type Progress = 'diterima' | 'ditetapkan' | 'menunggu' | 'ragu' | 'meninggal'
 
-const PROGRESS: readonly Progress[] = ['diterima', 'ditetapkan', 'menunggu', 'ragu']
+const PROGRESS: readonly Progress[] = ['diterima', 'ditetapkan', 'menunggu', 'ragu', 'meninggal']
 
 /** Who is listed, helped and waiting, and what they need, around the form that gives them aid. */
 export const aboutEventAid: LookAbout = async (act, typed) => {
@@ -40,10 +41,10 @@ export const aboutEventAid: LookAbout = async (act, typed) => {
   if (!event || !['verifikator', 'kepala_opd'].includes(act.actor.peran)) return null
   const all = await readAidedFamilies(act, kejadian_id, event.kode_kabkota)
   const shown = all.filter((one) => isShownFamily(act, one))
-  const programs = (await listOwn(act)).filter(
-    ({ mendadak, mulai }) => mendadak && mulai >= todayOf(act).slice(0, 4),
-  )
-  const progressOf = await findProgress(act, shown)
+  const own = await listOwn(act)
+  const programs = own.filter(({ mendadak, mulai }) => mendadak && mulai >= todayOf(act).slice(0, 4))
+  const paid = await findPaid(act, shown)
+  const progressOf = (one: AidedFamily): Progress => judgeProgress(one, paid)
   const doubted = shown.filter((one) => progressOf(one) === 'ragu')
   await recordOpened(
     act,
@@ -55,7 +56,12 @@ export const aboutEventAid: LookAbout = async (act, typed) => {
     title: event.nama,
     sections: isRequest(typed)
       ? [lookRequest(event.nama, shown, typed)]
-      : [lookProgress(shown, progressOf), await lookNeeds(act, kejadian_id, shown, progressOf)],
+      : [
+          lookProgress(shown, progressOf),
+          ...lookHandOuts(shown, paid, own),
+          ...(await lookDead(act, shown)),
+          await lookNeeds(act, kejadian_id, shown, progressOf),
+        ],
     beside: [],
     links: [
       ...programs
@@ -100,7 +106,7 @@ function isRequest(typed: object): typed is AidRequest {
 /** What the second officer reads before the names. */
 function lookRequest(nama: string, families: readonly AidedFamily[], request: AidRequest): Section {
   const due = families.filter((one) => isDueForAid(one, request))
-  const orang = sumBy(due, ({ members }) => members.length)
+  const orang = sumBy(due, (one) => listLiving(one).length)
   const rupiah = formatRupiah(request.nilai_bantuan * (request.dihitung_per === 'orang' ? orang : due.length))
   const rows = [
     [say('kejadian_id'), nama],
@@ -109,34 +115,78 @@ function lookRequest(nama: string, families: readonly AidedFamily[], request: Ai
   return { title: nama, rows }
 }
 
-/** Returns a function that says how far each of these families is. Aid counts as received once nothing of it is outstanding. */
-async function findProgress(
-  act: Act,
-  families: readonly AidedFamily[],
-): Promise<(one: AidedFamily) => Progress> {
+/** By row of a decree, the rupiah that these families have received. */
+async function findPaid(act: Act, families: readonly AidedFamily[]): Promise<Map<string, number>> {
   const grants = Map.groupBy(
     families.flatMap((one) => one.grants),
     ({ anggaran_id }) => anggaran_id,
   )
-  const paid = new Set<string>()
+  const paid = new Map<string, number>()
   for (const anggaran of (await listOwn(act)).filter(({ anggaran_id }) => grants.has(anggaran_id))) {
     const ids = new Set(grants.get(anggaran.anggaran_id)?.map((one) => one.nama_id))
-    const names = (await getState(act, anggaran)).signed
-      .flatMap((sk) => sk.names)
-      .filter(({ nama_id }) => ids.has(nama_id))
+    const all = (await getState(act, anggaran)).signed.flatMap((sk) => sk.names)
+    const names = all.filter(({ nama_id }) => ids.has(nama_id))
+    const amended = new Set(all.flatMap(({ nama_id, ganti_id }) => (ganti_id ? nama_id : [])))
     for (const [tahap, own] of Map.groupBy(names, ({ mulai_tahap }) => mulai_tahap)) {
       const book = await openBook(act, schemeOf(anggaran), listRounds(anggaran)[tahap - 1] ?? [])
       const lines = await reconcile(act, book, [...new Set(own.map((one) => one.individu_id))])
-      const holders = new Set(
-        lines.flatMap((line) => (line.paid > 0 && line.outstanding === 0 ? line.holder_id : [])),
-      )
-      for (const { nama_id, individu_id } of own) if (holders.has(individu_id)) paid.add(nama_id)
+      const rowsOf = Map.groupBy(own, ({ individu_id }) => individu_id)
+      for (const { holder_id, handOuts = [] } of lines) {
+        for (const one of handOuts) paid.set(one.nama_id, one.paid)
+        // an amendment is the first of its line, and stands for the rows that it has replaced
+        const replaced = rowsOf.get(holder_id)?.findLast(({ nama_id }) => !paid.has(nama_id))
+        if (replaced && handOuts[0] && amended.has(handOuts[0].nama_id))
+          paid.set(replaced.nama_id, handOuts[0].paid)
+      }
     }
   }
-  return ({ grants: own, twin }) => {
-    if (own.length === 0) return twin ? 'ragu' : 'menunggu'
-    return own.every(({ nama_id }) => paid.has(nama_id)) ? 'diterima' : 'ditetapkan'
-  }
+  return paid
+}
+
+function judgeProgress({ grants, twin, members }: AidedFamily, paid: ReadonlyMap<string, number>): Progress {
+  if (grants.some(({ nama_id }) => paid.get(nama_id))) return 'diterima'
+  if (members[0].isDead) return 'meninggal'
+  if (grants.length > 0) return 'ditetapkan'
+  return twin ? 'ragu' : 'menunggu'
+}
+
+/** A row for each hand-out, once there are several. */
+function lookHandOuts(
+  families: readonly AidedFamily[],
+  paid: ReadonlyMap<string, number>,
+  programs: readonly Anggaran[],
+): Section[] {
+  const grants = [...new Map(families.flatMap((one) => one.grants).map((one) => [one.nama_id, one])).values()]
+  const rows = programs.flatMap(({ anggaran_id, nama }) => {
+    const own = grants
+      .filter((one) => one.anggaran_id === anggaran_id)
+      .toSorted((a, b) => a.pembagian - b.pembagian)
+    return [...Map.groupBy(own, ({ pembagian }) => pembagian)].map(([pembagian_ke, granted]) => {
+      const sums = granted.map(({ nama_id }) => paid.get(nama_id) ?? 0).filter((sum) => sum > 0)
+      const rupiah = formatRupiah(sumBy(sums, (sum) => sum))
+      return [formatHandOut({ nama, pembagian_ke }), String(granted.length), String(sums.length), rupiah]
+    })
+  })
+  const columns = [
+    say('salur.pembagian_mana'),
+    say('kejadian_bantuan.keluarga'),
+    say('kejadian_bantuan.diterima'),
+    say('tabel.kolom.jumlah'),
+  ]
+  return rows.length > 1 ? [{ title: say('kejadian_bantuan.tiap_pembagian'), columns, rows }] : []
+}
+
+/** Somebody has to find out whether the register or the list is wrong, or she has died since. */
+async function lookDead(act: Act, families: readonly EventFamily[]): Promise<Section[]> {
+  const dead = families.flatMap(({ members }) => members.filter(({ isDead }) => isDead))
+  if (dead.length === 0) return []
+  await recordOpened(act, dead)
+  const rows = dead.map(({ individu_id, fakta }): Cell[] => [
+    { text: shownName(fakta), href: `/petugas/individu/${individu_id}` },
+    say('kejadian_bantuan.meninggal_langkah'),
+  ])
+  const columns = [say('tabel.kolom.nama'), say('kejadian_bantuan.langkah')]
+  return [{ title: say('kejadian_bantuan.meninggal_periksa'), columns, rows }]
 }
 
 function lookProgress(families: readonly AidedFamily[], progressOf: (one: AidedFamily) => Progress): Section {
@@ -150,7 +200,9 @@ function lookProgress(families: readonly AidedFamily[], progressOf: (one: AidedF
     columns: [say('label.keadaan'), say('kejadian_bantuan.keluarga'), say('lihat_kejadian.orang')],
     rows: [
       count(say('kejadian_bantuan.terdata'), families),
-      ...PROGRESS.map((state) =>
+      ...PROGRESS.filter(
+        (state) => state !== 'meninggal' || families.some((one) => progressOf(one) === state),
+      ).map((state) =>
         count(
           say(`kejadian_bantuan.${state}`),
           families.filter((one) => progressOf(one) === state),
@@ -209,7 +261,7 @@ export async function lookEventBatch(act: Act, granted: readonly GrantedFamily[]
     return [
       { text: shownName(fakta), ...(tag && { tag, tone: 'warn' }) },
       isSealed ? '' : wilayah.nama(fakta.kode_desa),
-      String(family.members.length),
+      String(listLiving(family).length),
       formatRupiah(nilai),
     ]
   })

@@ -3,13 +3,15 @@ import { say } from '../../../platform/lib/language.ts'
 import { kodeOf } from '../../../platform/lib/uuid.ts'
 import { findNeeds } from '../../../core/penduduk/akomodasi/akomodasi-store.ts'
 import { formatInstructions } from '../../../core/penduduk/akomodasi/instructions.ts'
-import type { Cell } from '../../../core/perkara/look.ts'
+import type { Cell, Section } from '../../../core/perkara/look.ts'
 import { type Meant, payoutAddress } from '../export-tahap.ts'
 import type { State } from '../own-anggaran.ts'
+import { formatHandOut, type HandOutName, keyOfHandOut } from '../divide-lines.ts'
+import { sortForSheet } from '../print-sheet.ts'
 import { isDue, type Payable, readPayout } from '../read-payable.ts'
 import { formatOwnRounds, type Joined, joinLines, type Span } from '../joint-rounds.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
-import { findPayment, formatHandover, formatStanding, listNamed, sumToTick } from '../say-payable.ts'
+import { findPayment, formatHandover, formatStanding, listNamed } from '../say-payable.ts'
 import {
   findCollectors,
   findGoneReports,
@@ -31,7 +33,7 @@ export interface TicksAsked extends Meant {
 }
 
 export interface TickRow extends ShownName {
-  /** Its rounds' first months and its payee: `2026-01_2026-02.<id>`. */
+  /** Its rounds' first months and its payee: `2026-01_2026-02.<id>`. Of unplanned aid also its hand-out. */
   key: string
   /** "Tick all" includes it. */
   isUsual: boolean
@@ -54,7 +56,8 @@ export async function readTicks(act: Act, state: State, span: Span, asked: Ticks
   const { anggaran } = state
   const isApart = asked.daftar !== undefined
   const kode_desa = anggaran.kode_desa ? undefined : asked.desa
-  const all = (await readPayout(act, state, { ...span, isApart, kode_desa })).lines.filter(isCash)
+  const { lines } = await readPayout(act, state, { ...span, isApart, kode_desa, pembagian: asked.pembagian })
+  const { shelters, sorted: all } = await sortForSheet(act, anggaran, lines.filter(isCash), isApart)
   const payments = isApart ? [] : all.flatMap((one) => findPayment(one)?.ids ?? [])
   const collectors = await findCollectors(act, anggaran.kode_kabkota, payments)
   const collectorOf = (one: Payable): string | undefined =>
@@ -91,7 +94,7 @@ export async function readTicks(act: Act, state: State, span: Span, asked: Ticks
   const rowOf = (row: Joined): TickRow =>
     showRow(
       state,
-      { ...asked, ...span, hasSheet },
+      { ...asked, ...span, hasSheet, shelters },
       row,
       collectorOf(row[0]),
       formatHandover(act, row[0], needs),
@@ -119,24 +122,26 @@ function isCash({ lewat }: Payable): boolean {
 }
 
 function keyOf(row: Joined): string {
-  return `${row.map(({ periode }) => periode).join('_')}.${row[0].signed.individu_id}`
+  const months = row.map(({ periode }) => periode).join('_')
+  return [months, row[0].signed.individu_id, keyOfHandOut(row[0].handOut)].filter(Boolean).join('.')
 }
 
 /** The head reads a protected name only in a file that he signs for, so his page has the sheet's codes. */
 function showRow(
   { anggaran }: State,
-  asked: TicksAsked & Span & { hasSheet: boolean },
+  asked: TicksAsked & Span & { hasSheet: boolean; shelters: ReadonlyMap<string, string> },
   row: Joined,
   collector: string | undefined,
   handover: string,
   instructions: readonly string[],
 ): TickRow {
   const [one] = row
-  const { standing, withheld, payee, line } = one
+  const { standing, withheld, payee } = one
   const [key, payment] = [keyOf(row), findPayment(one)]
+  const pembagian = keyOfHandOut(one.handOut)
   const facts = [
-    formatRupiah(sumBy(row, (part) => (standing === 'settled' ? part.line.paid : sumToTick(part)))),
-    !asked.daftar && payee.fakta.alamat,
+    formatRupiah(sumBy(row, (part) => (standing === 'settled' ? part.line.paid : part.jumlah))),
+    !asked.daftar && (asked.shelters.get(one.signed.nama_id) || payee.fakta.alamat),
     !asked.daftar && standing !== 'settled' && handover,
     instructions.join(' '),
     standing === 'settled' && formatStanding(one),
@@ -145,7 +150,7 @@ function showRow(
   const doubts = [
     formatOwnRounds(anggaran, asked, row),
     standing !== 'settled' && (withheld !== null || standing === 'back') && formatStanding(one),
-    isDue(one) && one.jumlah === line.outstanding && asked.hasSheet && say('salur.belum_dicetak'),
+    isDue(one) && asked.hasSheet && say('salur.belum_dicetak'),
   ]
   const isText = (said: unknown): said is string => typeof said === 'string' && said !== ''
   return {
@@ -154,29 +159,55 @@ function showRow(
     facts: facts.filter(isText),
     doubts: doubts.filter(isText),
     gaps: [],
-    links: payment ? [{ href: payoutAddress(asked, 'tunai', { ralat: key }), text: say('salur.ralat') }] : [],
+    links: payment
+      ? [{ href: payoutAddress({ ...asked, pembagian }, 'tunai', { ralat: key }), text: say('salur.ralat') }]
+      : [],
     isUsual: withheld === null && (standing === 'out' || (standing === 'due' && !asked.hasSheet)),
     tanggal: payment?.tanggal_ragu === 'kosong' ? undefined : payment?.tanggal,
     collector,
   }
 }
 
-/** The villages in which a regency's round has cash, each with how many are unpaid. */
-export async function listVillages(
+/** What a page of ticks is about. While there are several lists to choose from, each has a row with how many are unpaid. */
+export async function findLists(
   act: Act,
   { wilayah }: PageDeps,
   state: State,
-  asked: Meant & { tahap: number },
-): Promise<Cell[][]> {
-  const { lines } = await readPayout(act, state, { tahap: asked.tahap, isApart: false })
-  return [...Map.groupBy(lines.filter(isCash), ({ signed }) => signed.kode_desa)].map(([desa, own]) => [
-    {
-      text: wilayah.path(desa).slice(-2).toReversed().join(', '),
-      href: payoutAddress({ ...asked, desa }, 'tunai'),
-    },
+  asked: Meant & Span,
+): Promise<{ handOut?: HandOutName | undefined; choice?: Section }> {
+  const { mendadak, kode_desa } = state.anggaran
+  const hasVillage = Boolean(kode_desa ?? asked.desa ?? asked.daftar)
+  if (hasVillage && !mendadak) return {}
+  const { tahap, desa, daftar, pembagian } = asked
+  const meant = { tahap, pembagian, isApart: daftar !== undefined, kode_desa: kode_desa ? undefined : desa }
+  const lines = (await readPayout(act, state, meant)).lines.filter(isCash)
+  const describeList = (text: string, list: Partial<Meant>, own: readonly Payable[]): Cell[] => [
+    { text, href: payoutAddress({ ...asked, ...list }, 'tunai') },
     say('salur.dari', {
       jumlah: own.filter(({ standing }) => standing !== 'settled').length,
       semua: own.length,
     }),
-  ])
+  ]
+  const inTurn = lines.toSorted((a, b) => (a.handOut?.pembagian_ke ?? 0) - (b.handOut?.pembagian_ke ?? 0))
+  const handOuts = [...Map.groupBy(inTurn, (one) => keyOfHandOut(one.handOut))].flatMap(([key, own]) =>
+    own[0]?.handOut ? [describeList(formatHandOut(own[0].handOut), { pembagian: key }, own)] : [],
+  )
+  if (handOuts.length > 1)
+    return {
+      choice: {
+        title: say('salur.pilih_pembagian'),
+        columns: [say('salur.pembagian_mana'), say('salur.belum')],
+        rows: handOuts,
+      },
+    }
+  const handOut = lines[0]?.handOut
+  const rows = [...Map.groupBy(lines, ({ signed }) => signed.kode_desa)].map(([kode, own]) =>
+    describeList(wilayah.path(kode).slice(-2).toReversed().join(', '), { desa: kode }, own),
+  )
+  // an event's sheet goes by shelter
+  if (hasVillage || handOut?.kejadian_id || rows.length < 2) return { handOut }
+  return {
+    handOut,
+    choice: { title: say('salur.pilih_desa'), columns: [say('desa'), say('salur.belum')], rows },
+  }
 }

@@ -15,7 +15,8 @@ import type { Shown } from '../../../platform/http/add-page.ts'
 import { Marked } from '../../../platform/web/in-language.tsx'
 import { Sections } from '../../../core/perkara/sections.tsx'
 import { NameList, NameText } from './name-list.tsx'
-import { listVillages, readTicks, type TickRow, type TicksAsked } from './read-ticks.ts'
+import { formatHandOut } from '../divide-lines.ts'
+import { findLists, readTicks, type TickRow, type TicksAsked } from './read-ticks.ts'
 import type { PageDeps } from '../../../core/perkara/office/page-deps.ts'
 
 /** A form that came back. Its errors are by `tanggal_serah`, by a row's key, or by `serah` for all rows. */
@@ -24,7 +25,7 @@ export interface Typed {
   errors?: FieldFaults
 }
 
-/** A round's cash or goods: who is still to be ticked off, and who has been. A regency chooses a village first. */
+/** A round's cash or goods: who is still to be ticked off, and who has been. The officer first chooses a hand-out, and in a regency a village. */
 export async function showTicks(
   act: Act,
   deps: PageDeps,
@@ -35,8 +36,7 @@ export async function showTicks(
   const { program, periode, desa, daftar } = asked
   const { anggaran } = state
   const title = say(asked.ralat ? 'salur.ralat_judul' : 'recordTunai')
-  const villages =
-    anggaran.kode_desa || desa || daftar ? [] : await listVillages(act, deps, state, { ...asked, tahap })
+  const { handOut, choice } = await findLists(act, deps, state, { ...asked, dari, tahap })
   const place = daftar ? say('salur.daftar_khusus') : desa && deps.wilayah.nama(desa)
   const body = (
     <div class="month">
@@ -46,15 +46,21 @@ export async function showTicks(
       <h1>{title}</h1>
       <p class="dim">
         <Marked
-          text={[formatSpan(anggaran, { dari, tahap }), anggaran.barang, place].filter(Boolean).join(' · ')}
+          text={[
+            formatSpan(anggaran, { dari, tahap }),
+            handOut && formatHandOut(handOut),
+            anggaran.barang,
+            place,
+          ]
+            .filter(Boolean)
+            .join(' · ')}
         />
       </p>
-      {villages.length > 1 ? (
-        <Sections
-          sections={[
-            { title: say('salur.pilih_desa'), columns: [say('desa'), say('salur.belum')], rows: villages },
-          ]}
-        />
+      {choice ? (
+        <>
+          {typed?.errors && <Errors errors={typed.errors} rows={[]} />}
+          <Sections sections={[choice]} />
+        </>
       ) : (
         await showRows(act, { state, dari, tahap }, asked, typed)
       )}

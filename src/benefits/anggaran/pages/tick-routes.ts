@@ -9,6 +9,7 @@ import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { findAnggaran } from '../../../core/kepesertaan/anggaran.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
 import { type Meant, PAYOUT_PARAMS, PAYOUT_PATH, PAYOUT_QUERY, payoutAddress } from '../export-tahap.ts'
+import { parseHandOut } from '../divide-lines.ts'
 import { getState, OWNERS, refuse, type State } from '../own-anggaran.ts'
 import { mayPay } from '../read-payable.ts'
 import { recordTunai, type Said } from '../record-tunai.ts'
@@ -58,8 +59,10 @@ export function addTickPages(scope: FastifyInstance, deps: PageDeps): void {
       if (!(problem instanceof Problem) || problem.code !== 'masukan.tidak_sah') throw problem
       return showAgain({ body, errors: problem.fields ?? {} })
     }
-    const { program, periode, desa } = asked
-    const next = desa ? payoutAddress({ program, periode }, 'tunai') : programAddress(program, { periode })
+    const { program, periode, desa, pembagian } = asked
+    const next = desa
+      ? payoutAddress({ program, periode, pembagian }, 'tunai')
+      : programAddress(program, { periode })
     return sendAnswer(reply, redirectAnswer(next))
   })
 }
@@ -74,20 +77,25 @@ async function getRound(
   return { state, ...getSpan(state, { periode, sejak }) }
 }
 
-/** Takes the act once for each round that the ticks are about. */
+/** Takes the act once for each round and hand-out that the ticks are about. */
 async function takeTicks(act: Act, asked: TicksAsked, body: FormBody): Promise<void> {
   const { anggaran_id } = (await getRound(act, asked)).state.anggaran
   const ticks = readForm(body)
   if (ticks.length === 0) throw refuse('serah', 'galat.tunai_kosong')
-  const monthsOf = ({ key }: FormTick): string[] => key.split('.')[0]?.split('_') ?? []
-  for (const periode of new Set(ticks.flatMap(monthsOf))) {
-    const own = ticks.filter((tick) => monthsOf(tick).includes(periode))
+  const listsOf = ({ key }: FormTick): string[] => {
+    const [months = '', , ...handOut] = key.split('.')
+    return months.split('_').map((month) => [month, ...handOut].join('.'))
+  }
+  for (const list of new Set(ticks.flatMap(listsOf))) {
+    const [periode, handOut] = list.split('.')
+    const own = ticks.filter((tick) => listsOf(tick).includes(list))
     const sent = {
-      peristiwa_id: uuidFrom(String(body['peristiwa_id']), periode),
+      peristiwa_id: uuidFrom(String(body['peristiwa_id']), list),
       anggaran_id,
       periode,
       tanggal_serah: body['tanggal_serah'],
       penerima_tunai: own.map(({ said }) => said),
+      ...(handOut && parseHandOut(handOut)),
       ...(asked.ralat && { ralat_tunai: true }),
       ...(body['sebelum_dibuka'] === 'ya' && { sebelum_dibuka: true }),
     }

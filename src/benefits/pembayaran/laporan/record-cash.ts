@@ -26,7 +26,9 @@ export interface Tick {
   tanggal: string
   /** Who collected it, if the payee did not: a member of the family, or a name. */
   collector?: Report['collector']
-  /** Stored payments that stand beside this one. */
+  /** Of unplanned aid: the decree's row that was handed out. */
+  nama_id?: Report['nama_id']
+  /** Stored reports that stand beside this one. */
   kept?: readonly string[]
   /** It replaces the stored payment even if only the collector differs. */
   isCorrection?: boolean
@@ -131,6 +133,7 @@ function readTick(act: Act, { scheme, periode, people }: Round, tick: Tick, n: n
     ditandai: null,
     collector,
     isReplacing: tick.isCorrection,
+    nama_id: tick.nama_id,
     needsOrder: tick.needsOrder ?? false,
   }
 }

@@ -37,6 +37,8 @@ export interface Report {
   isReplacing?: boolean | undefined
   /** Of cash. A file's row always does. */
   needsOrder?: boolean
+  /** Of cash: the hand-out of unplanned aid. */
+  nama_id?: string | null | undefined
 }
 
 /** A report, with the person or family under whom it is stored. */

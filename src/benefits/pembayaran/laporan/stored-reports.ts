@@ -17,6 +17,8 @@ export interface StoredReport extends ReportStatus {
   disebut_id: string | null
   /** Who collected it instead, if the register has them. */
   pengambil_id?: string | null
+  /** Of a tick of unplanned aid: the decree's row that it is about. */
+  nama_id?: string | null
   periode: string
   /** How many months it is for, if it says so. */
   months: number | null
@@ -91,7 +93,7 @@ export async function readReports(
       keadaan, arti, kata_pengirim, jumlah, tanggal, waktu, berkas_id, baris, ulangan, lewat, ditandai,
       ${FAILURE_DECISION} as putusan,
       diputus_pada, tanggal_ragu, kata_pengirim_enc, perlu_perintah as "needsOrder", bulan_diakui as accepted, bulan_disangkal as denied,
-      disangkal_pada as "deniedAt"
+      disangkal_pada as "deniedAt", nama_id
     from (${of('keluarga_id')} union all ${of('individu_id')}) b
     where program = ${program} and ${which} and periode between ${before.at(-1)} and ${last}
       and (periode >= ${first} or jumlah_bulan > array_position(${before}::text[], periode) or keadaan <> 'dibayar')`.execute(

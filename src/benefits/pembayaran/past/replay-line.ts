@@ -137,7 +137,8 @@ function findPlaceAt({ place, changes }: History, time: Date): Place {
   const { balance: _balance, unordered: _unordered, writeOff: _writeOff, ...own } = place
   const versions = changes.versions.get(place.holder_id) ?? []
   const version = versions.findLast(({ waktu }) => waktu <= time) ?? versions[0]
-  if (version?.terms) return { ...own, ...version.terms, source: 'ledger' }
+  const grants = own.grants?.filter(({ granted }) => !version || granted <= version.waktu)
+  if (version?.terms) return { ...own, ...version.terms, grants, source: 'ledger' }
   if (version) return { ...own, owed: 0, source: 'laporan' }
   const later = listAdded(place).filter(({ tambahan, waktu }) => tambahan && waktu > time)
   return { ...own, owed: own.owed && own.owed - sumBy(later, ({ owed }) => owed ?? 0) }

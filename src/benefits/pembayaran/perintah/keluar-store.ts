@@ -14,6 +14,8 @@ export interface Keluar {
   laporan_id: string | null
   /** What the decrees owed for it then. */
   jumlah: number
+  /** What of that it did not carry. */
+  sebelumnya?: number | null
   lewat: Anggaran['lewat']
   /** It was on the head's own list. */
   terpisah: boolean

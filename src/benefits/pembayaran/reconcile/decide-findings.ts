@@ -3,6 +3,7 @@ import { type Act, requireTugas } from '../../../platform/audit/act.ts'
 import { recordAudit } from '../../../platform/audit/audit-store.ts'
 import { insertGuarded } from '../../../platform/audit/ledger.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
+import { sumBy } from '../../../platform/lib/sum.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { tellPayees } from '../tell-local-aid.ts'
 import { listAnggaran } from '../../../core/kepesertaan/anggaran.ts'
@@ -18,6 +19,7 @@ import { listJoint } from './joint-findings.ts'
 import type { Listed } from './list-findings.ts'
 import { recount, refreshTotals } from './recount.ts'
 import { findOwnScheme, periodOf, type Scheme } from './scheme.ts'
+import type { Totals } from './totals.ts'
 import { selectVisible, walkLines } from './walk-lines.ts'
 import { lockText } from '../../../core/kepesertaan/payment-texts.ts'
 import { type Answer, answerDisputes, DISPUTES, findDisputeFault, requireMissing } from './answer-disputes.ts'
@@ -231,7 +233,8 @@ export const closeTahap = defineOfficeAct('pembayaran', 'closeTahap', {
     const isHeard = (jenis: FindingKind): boolean =>
       !scheme.anggaran?.kode_desa || !isAmong(COMPLAINTS, jenis)
     if (inside.open.some(({ jenis }) => isHeard(jenis))) throw new Problem('pembayaran.temuan_terbuka')
-    if (!period.isAwaited && inside.states.belum) throw new Problem('pembayaran.belum_dilaporkan')
+    if ((!period.isAwaited && inside.states.belum) || (scheme.anggaran?.mendadak && isHandingOut(inside)))
+      throw new Problem('pembayaran.belum_dilaporkan')
     const { kode_kabkota } = scheme
     const isi = { putusan_id, program, periode: period.periode, hasil: 'ditutup' }
     const row = { ...isi, jumlah_bulan: period.months.length, sampai: act.now, kode_kabkota }
@@ -241,6 +244,12 @@ export const closeTahap = defineOfficeAct('pembayaran', 'closeTahap', {
     await refreshTotals(act, scheme, period.months)
   },
 })
+
+/** Unplanned aid raises no finding before it is overdue, so some may be unpaid and unanswered without one. */
+function isHandingOut({ places, states, carried = {} }: Totals): boolean {
+  const unpaid = places - (states.dibayar ?? 0) - (states.gugur ?? 0)
+  return unpaid > sumBy(Object.values(carried), ({ count }) => count)
+}
 
 /** `findOwnScheme` for an act. Problem masukan.tidak_sah. */
 export async function getOwnScheme(act: Act, program: string): Promise<Scheme> {

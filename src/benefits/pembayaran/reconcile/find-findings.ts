@@ -44,11 +44,13 @@ export interface Found {
   report?: PeriodReport | undefined
   due?: Date
   /** It is none before this day. */
-  from?: string
+  from?: string | undefined
   /** The head has it as a failure to decide. */
   isForArrears?: boolean
   /** Money waits for it, whatever was answered before. */
   isHeld?: boolean
+  /** Of unplanned aid, whose answers may be about other hand-outs: whether a write-off holds for these. */
+  isWrittenOff?: boolean
   dispute?: Dispute
   deceased_id?: string | null
 }

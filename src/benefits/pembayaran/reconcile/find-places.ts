@@ -6,7 +6,7 @@ import { type Entry, holderOf } from '../../../core/kepesertaan/hak/entries.ts'
 import { type Balance, findBalances } from '../susulan/balance.ts'
 import { listHolders } from '../susulan/claims.ts'
 import type { Book, Period } from './book.ts'
-import type { Line } from './line.ts'
+import type { HandOut, Line } from './line.ts'
 import type { AmountClues } from './instalments.ts'
 import { type FamilyMember, listOrderedPayees, type OrderedPayees } from './paid-dead.ts'
 import type { Unordered } from '../susulan/unordered.ts'
@@ -36,7 +36,11 @@ export interface Place
   writeOff?: WriteOff | undefined
   /** Of a dead payee's place: it went out in a local programme's bank file. */
   isTransfer?: boolean
+  /** Of unplanned aid: the decrees' rows for its holder and month, oldest first. */
+  grants?: readonly Grant[] | undefined
 }
+
+export type Grant = Pick<HandOut, 'nama_id' | 'owed' | 'granted'>
 
 /** The places that the ledger has for these families and people in the book's periods. */
 export async function findPlaces(act: Act, book: Book, ids: readonly string[]): Promise<Place[]> {

@@ -61,6 +61,17 @@ export interface Line extends Amounts {
   /** Oldest first, each with its rupiah in this period. */
   reports: readonly PeriodReport[]
   findings: Finding[]
+  /** Of unplanned aid, oldest first. */
+  handOuts?: readonly HandOut[] | undefined
+}
+
+/** One grant's share of a month's unplanned aid. */
+export interface HandOut extends Pick<Amounts, 'owed' | 'paid' | 'cancelled'> {
+  nama_id: string
+  granted: Date
+  reports: readonly PeriodReport[]
+  /** The line's finding of `SHORTFALLS` is about it. */
+  isShort: boolean
 }
 
 export interface PeriodReport {

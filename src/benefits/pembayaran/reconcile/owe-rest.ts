@@ -83,7 +83,7 @@ async function storeReceived(act: Act, scheme: Scheme, part: Part, sending: Send
   const { kode_kabkota, program } = scheme
   const { periode } = part.line
   const { rows } = await sql<object>`
-    select keadaan, tanggal, lewat, baris, individu_id, keluarga_id, disebut_id, ulangan, putusan_susulan from pembayaran
+    select keadaan, tanggal, lewat, baris, individu_id, keluarga_id, disebut_id, ulangan, putusan_susulan, nama_id from pembayaran
     where kode_kabkota = ${kode_kabkota} and pembayaran_id = ${part.finding.payments?.at(-1)?.ids[0]}`.execute(
     act.tx,
   )

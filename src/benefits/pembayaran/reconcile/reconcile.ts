@@ -16,6 +16,7 @@ import { selectReports, settlePlace } from './settle-place.ts'
 import { findUnmatched } from './unmatched.ts'
 import { signFinding, writeLine, type Written } from './write-line.ts'
 import { findUnsent, isOutstanding, markUnordered } from './match-orders.ts'
+import { addGrants } from './hand-outs.ts'
 import { addAmountClues } from './instalments.ts'
 import { addFamilyMembers, findReportsPayee } from './paid-dead.ts'
 import { markTransfers } from './late-records.ts'
@@ -37,6 +38,11 @@ export function reconcile(
   return compare(act, book, ids, async (all) => {
     await addFamilyMembers(act, book, all)
     await addAmountClues(act, book, all)
+    await addGrants(
+      act,
+      book,
+      all.map(({ place }) => place),
+    )
     const deaths = await findNamedDeaths(act, book, all)
     const ofDead = all.flatMap(({ place }) => (deaths.has(place.individu_id ?? '') ? place : []))
     await markTransfers(act, book, ofDead)

@@ -1,4 +1,4 @@
-import { maxBy } from '../../../platform/lib/sum.ts'
+import { maxBy, sumBy } from '../../../platform/lib/sum.ts'
 import { dueAfter } from '../../../core/work/work.ts'
 import { isFoundShort } from '../laporan/stored-reports.ts'
 import type { Book } from './book.ts'
@@ -13,6 +13,7 @@ import {
   type Resolution,
   SHORTFALLS,
 } from './line.ts'
+import { judgeHandOuts } from './hand-outs.ts'
 import { judgeAccounts, judgeComplaints, judgeOrders } from './judge-disputes.ts'
 import { sumUnsent } from './match-orders.ts'
 import { judgeLateRecords } from './late-records.ts'
@@ -31,9 +32,7 @@ export interface Written extends Line {
 export function writeLine(evidence: Evidence, more: readonly Found[] = []): Written {
   const { book, place, amounts, reports } = evidence
   const { holder_id, keluarga_id, individu_id, kode_desa, source, period } = place
-  const { state, found: shortfall } =
-    source === 'lepas' ? { state: 'tanpa_hak' as const } : judgeShortfall(evidence)
-  const isEarly = shortfall?.from !== undefined && shortfall.from > book.today
+  const { state, found: shortfall, changesOn, handOuts } = judgeArrival(evidence)
   const unsent = sumUnsent(evidence)
   const hasNoOrder = evidence.unsent === 'unordered' && unsent !== 0
   const isByOrders = book.handovers.get(period.periode)?.isByOrders ?? false
@@ -59,7 +58,8 @@ export function writeLine(evidence: Evidence, more: readonly Found[] = []): Writ
     segel: levelOf(evidence),
     reports,
     findings: [],
-    changesOn: isEarly ? (shortfall.from ?? null) : null,
+    changesOn,
+    ...(handOuts && { handOuts }),
   }
   const found =
     source === 'lepas'
@@ -71,7 +71,7 @@ export function writeLine(evidence: Evidence, more: readonly Found[] = []): Writ
           ...judgeLateRecords(evidence),
           ...judgeComplaints(evidence),
         ]
-  if (shortfall && !isEarly) found.push(shortfall)
+  if (shortfall) found.push(shortfall)
   line.findings = found
     .map((one) => describeFinding(evidence, line, one))
     // a denied payment keeps only the finding whose answer denied it
@@ -83,6 +83,22 @@ export function writeLine(evidence: Evidence, more: readonly Found[] = []): Writ
   const written = writeOff(line)
   written.findings.push(...listWrittenOff(evidence))
   return written
+}
+
+/** Where a line's money is. A finding whose day has not come is left out. */
+function judgeArrival(
+  evidence: Evidence,
+): Pick<Written, 'state' | 'changesOn' | 'handOuts'> & { found?: Found | undefined } {
+  const { book, place } = evidence
+  if (place.source === 'lepas') return { state: 'tanpa_hak', changesOn: null }
+  const answers =
+    place.grants && book.resolutions.get(signFinding(book, place.period.periode, 'gagal', place.holder_id))
+  const judged = judgeHandOuts(evidence, answers ?? [])
+  if (judged) return judged
+  const { state, found } = judgeShortfall(evidence)
+  return found?.from && found.from > book.today
+    ? { state, changesOn: found.from }
+    : { state, found, changesOn: null }
 }
 
 /** A line that was withdrawn, or that its period's lists have missed, is work until it has an order or two officers have answered for it. */
@@ -136,7 +152,9 @@ function describeFinding({ book, place }: Evidence, line: Line, found: Found): F
     jenis,
     isAmong(ABOUT_ROUND, jenis) ? owner : line.holder_id,
   )
-  const said = listAnswers(book, periode, { temuan_id, jenis })
+  const said = listAnswers(book, periode, { temuan_id, jenis }).filter(
+    ({ hasil }) => found.isWrittenOff === undefined || found.isWrittenOff === (hasil === 'gugur'),
+  )
   const last = said.toSorted((a, b) => a.waktu.getTime() - b.waktu.getTime()).at(-1)
   return {
     ...found.dispute,
@@ -210,6 +228,10 @@ function ownerOf({ scheme }: Book, { segel }: Line, { jenis, isForArrears, dispu
 }
 
 function writeOff(line: Written): Written {
+  const some = sumBy(line.handOuts ?? [], ({ cancelled }) => cancelled)
+  const outstanding = line.outstanding - some
+  if (some > 0 && outstanding > 0)
+    return { ...line, cancelled: line.cancelled + some, outstanding, unsent: line.unsent && outstanding }
   if (line.findings.every(({ putusan }) => putusan?.hasil !== 'gugur')) return line
   const state = line.paid > 0 ? line.state : 'gugur'
   const cancelled = line.cancelled + line.outstanding

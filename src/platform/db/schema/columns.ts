@@ -1925,6 +1925,7 @@ export const COLUMNS = {
     arti: 'text',
     arti_tanda: 'uuid',
     kata_id: 'uuid',
+    nama_id: 'uuid',
   },
   pembayaran_batal: {
     batal_id: 'uuid',

@@ -93,7 +93,7 @@ function findSame(pool: ReportPool, placed: Placed, shelf: Shelf, isExact: boole
   const { row, one } = placed.report
   const isOut = (rows: readonly Stored[]): boolean =>
     !isSamePayer(pool, row, rows) ||
-    (REPEATABLE_STATUSES.includes(row.keadaan) && isReportClaimed(pool, rows))
+    ((pool.sending.isCash || REPEATABLE_STATUSES.includes(row.keadaan)) && isReportClaimed(pool, rows))
   const isRepeated = (stored: Stored): boolean =>
     hasSameColumns(stored, row) &&
     isToOtherAccount(stored) === isToOtherAccount(placed.report) &&

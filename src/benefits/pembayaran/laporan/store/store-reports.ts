@@ -105,6 +105,7 @@ function formatRow(act: Act, match: Outcome, sending: Sending): object {
     pengambil_id: collector && 'individu_id' in collector ? collector.individu_id : null,
     pengambil_enc: collector && 'nama' in collector ? encrypt(collector.nama) : null,
     putusan_susulan: meansFailed(row) ? 'menunggu' : null,
+    nama_id: placed.report.nama_id ?? null,
     perlu_perintah: placed.report.needsOrder ?? true,
     berkas_id: sending.berkas_id,
     kiriman_id: sending.kiriman_id,
