@@ -5,7 +5,6 @@ export { formatStatus } from './format-status.ts'
 export { findFormerRows, type FormerRow } from './former-book.ts'
 export { CODES, KEADAAN } from './keadaan.ts'
 export { meaningOfReport, meansFailed, meansSql, meansUncollected } from './meaning/meaning.ts'
-export { findForgedMeanings } from './meaning/meaning-store.ts'
 export { type BookRow, findHeld, isHeld, listBookRows } from './list/book-rows.ts'
 export {
   findCarryingRounds,

@@ -1,4 +1,6 @@
 import { type RawBuilder, sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { createSign } from '../../platform/audit/ledger.ts'
 
 /** Of the payment reports that one sending stored in a regency. */
 export interface Digest {
@@ -27,4 +29,13 @@ export function digestsSql(kode_kabkota: string, which: RawBuilder<unknown>): Ra
   return sql`select kiriman_id, count(*)::int as jumlah,
       left(encode(sha256(string_agg(sidik, '' order by sidik)), 'hex'), 32)::uuid as sidik
     from (${sql.join(rows, sql` union all `)}) r group by kiriman_id`
+}
+
+/** A report's meaning may be given after its sending was signed, so it has a signature of its own. */
+export function signMeaning(
+  { keystore }: Pick<Act, 'keystore'>,
+  pembayaran_id: string,
+  arti: string,
+): string {
+  return createSign(keystore)('arti', pembayaran_id, arti)
 }

@@ -5,9 +5,8 @@ import { withPlan } from '../../../platform/db/plans.ts'
 import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { digestIds, findMiscounted, findStanding } from '../../../core/kepesertaan/laporan-batal.ts'
-import { type Digest, digestsSql } from '../../../core/kepesertaan/laporan-sidik.ts'
+import { type Digest, digestsSql, signMeaning } from '../../../core/kepesertaan/laporan-sidik.ts'
 import type { Differences } from './compare-rows.ts'
-import { findForgedMeanings } from '../../pembayaran/public.ts'
 
 const NAMED = 20
 
@@ -19,7 +18,7 @@ export function compareReports(act: Act, kode_kabkota: string): Promise<Differen
       const found = [
         ...(await compareSendings(act, kode_kabkota)),
         ...(await findUnsigned(act, kode_kabkota)),
-        ...(await findForgedMeanings(act, kode_kabkota)).map((id) => `pembayaran: arti ${id} diubah`),
+        ...(await compareMeanings(act, kode_kabkota)),
         ...(await compareWithdrawals(act, kode_kabkota)),
         ...(await compareReversals(act, kode_kabkota)),
         ...miscounted.map(
@@ -68,6 +67,15 @@ async function findUnsigned({ tx }: Act, kode_kabkota: string): Promise<Differen
       and (baris is not null or meralat is not null or berkas_id <> all (${earlier.map((one) => one.berkas_id)}::uuid[]))
     union all select lepas_id from pembayaran_lepas where ${isUnsigned}`.execute(tx)
   return rows.map(({ id }) => `pembayaran: ${id} ditambah`)
+}
+
+async function compareMeanings(act: Act, kode_kabkota: string): Promise<Differences> {
+  const { rows } = await sql<Record<'pembayaran_id' | 'arti' | 'arti_tanda', string>>`
+    select pembayaran_id, arti, arti_tanda from pembayaran
+    where kode_kabkota = ${kode_kabkota} and arti is not null`.execute(act.tx)
+  return rows
+    .filter(({ pembayaran_id, arti, arti_tanda }) => arti_tanda !== signMeaning(act, pembayaran_id, arti))
+    .map(({ pembayaran_id }) => `pembayaran: arti ${pembayaran_id} diubah`)
 }
 
 /** No digest has `meralat` of a row about nobody, but its signed id is made of it. */

@@ -28,7 +28,7 @@ import { attributeRows } from './person/attribute-rows.ts'
 import { findSameFiles } from '../../../core/kepesertaan/laporan-batal.ts'
 import { keepUnmatched } from './store/keep-unmatched.ts'
 import { openPrograms } from './programs.ts'
-import { createSending, signSending } from './sending.ts'
+import { createSending, type Sending, signSending } from './sending.ts'
 import { placeReports } from './person/place-reports.ts'
 import { decideReports } from './decide/decide-reports.ts'
 import { storeReports } from './store/store-reports.ts'
@@ -73,7 +73,7 @@ export async function openFile(act: Act, sent: Omit<SentFile, 'berkas_id'>): Pro
 
 /** Reads a file, stores its news and reconciles it. `isTrial`: the caller rolls it back. Problem masukan.tidak_sah. */
 export async function storeFile(act: Act, file: SentFile, isTrial = false): Promise<StoredFile> {
-  const { berkas_id, nama_berkas, bacaan: answers = {} } = file
+  const { bacaan: answers = {} } = file
   const maySee = (kolom: string): boolean => act.actor.mitra?.kolom.includes(kolom) ?? true
   const programs = await openPrograms(act)
   const reading = await openFile(act, file)
@@ -85,13 +85,7 @@ export async function storeFile(act: Act, file: SentFile, isTrial = false): Prom
     answers,
   })
   if (read.summary.count === 0) throw wrongTable(FILE_FIELD, [[FILE_FIELD, 'galat.minItems']])
-  const sending = createSending(act, {
-    berkas_id,
-    sameFiles: new Set([berkas_id, ...(await findSameFiles(act, { nama_berkas }))]),
-    isCorrection: answers[CORRECTION] === 'ya',
-    hasInstalments: answers[INSTALMENT] === 'ya',
-    isTrial,
-  })
+  const sending = await openSending(act, file, isTrial)
   const sender: Sender = {
     personal: programs.personal,
     mitra_id: sending.mitra_id,
@@ -133,6 +127,17 @@ export async function storeFile(act: Act, file: SentFile, isTrial = false): Prom
       ...askNames(named, answers, reading),
     ],
   }
+}
+
+async function openSending(act: Act, file: SentFile, isTrial: boolean): Promise<Sending> {
+  const { berkas_id, nama_berkas, bacaan: answers = {} } = file
+  return createSending(act, {
+    berkas_id,
+    sameFiles: new Set([berkas_id, ...(await findSameFiles(act, { nama_berkas }))]),
+    isCorrection: answers[CORRECTION] === 'ya',
+    hasInstalments: answers[INSTALMENT] === 'ya',
+    isTrial,
+  })
 }
 
 /** The sender's own view of the register gives the answer. The rows that are left are tried again with protected people in sight. */

@@ -3,6 +3,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { createSign } from '../../../platform/audit/ledger.ts'
 import { inRegency } from '../../../platform/db/citus.ts'
 import { insertRows } from '../../../platform/db/insert-rows.ts'
+import { signMeaning } from '../../../core/kepesertaan/laporan-sidik.ts'
 import { wordKey } from '../../../core/penduduk/cells/cell.ts'
 import { ERASED } from '../../../core/table/erase/erased.ts'
 import { BUT_ZERO, NOT_PAID, PASSED_ON, WITHDRAWN } from '../keadaan.ts'
@@ -54,20 +55,6 @@ export function formatMeaning(
   arti: WordedMeaning,
 ): MeaningColumns {
   return { arti, arti_tanda: signMeaning(act, pembayaran_id, arti), kata_id: findWordId(act, words) }
-}
-
-function signMeaning({ keystore }: Keys, pembayaran_id: string, arti: string): string {
-  return createSign(keystore)('arti', pembayaran_id, arti)
-}
-
-/** The reports whose meaning Setara did not give. In `SCOPE.allReports`. */
-export async function findForgedMeanings(act: Act, kode_kabkota: string): Promise<string[]> {
-  const { rows } = await sql<Record<'pembayaran_id' | 'arti' | 'arti_tanda', string>>`
-    select pembayaran_id, arti, arti_tanda from pembayaran
-    where kode_kabkota = ${kode_kabkota} and arti is not null`.execute(act.tx)
-  return rows
-    .filter(({ pembayaran_id, arti, arti_tanda }) => arti_tanda !== signMeaning(act, pembayaran_id, arti))
-    .map(({ pembayaran_id }) => pembayaran_id)
 }
 
 /** The newest answer about each word in each of the session's regencies. One that Setara did not sign is none. */

@@ -18,7 +18,7 @@ import { giveMeanings } from './give-meanings.ts'
 
 const [program, periode] = ['BPNT', '2026-12']
 const keterangan_temuan = 'Suratnya sudah dilihat.'
-const FAILURES = ['GAGAL', 'RETUR', 'Rekening Tutup', 'FAILED', 'Ditolak', 'REK. TIDAK AKTIF', 'Gagal Salur']
+const FAILURES = ['RETUR', 'GAGAL', 'Rekening Tutup', 'FAILED', 'Ditolak', 'REK. TIDAK AKTIF', 'Gagal Salur']
 
 type Row = [Family, string, (number | '')?, string?]
 
@@ -75,6 +75,7 @@ test('for each word of failure, the living are paid again once, and the account 
   await decide(periode)
   await take()
   await report(...living, ...dead)
+  assert.equal(await countUndecided(), 2 * FAILURES.length)
   for (const [one] of dead) await reportDeath(regency, one.individu_id, '2026-12-20')
   assert.deepEqual(await sumUp(), [0, all, all, 0])
   assert.equal(await countUndecided(), FAILURES.length)

@@ -85,14 +85,6 @@ const OWN_STATUSES: readonly string[] = [CARD_KEPT, NOT_DELIVERED]
 export function paymentTable({ choices: programs, find, local, statuses }: Programs): TableKind<Column> {
   const states = [...statesOf(...CODES), ...OWN_STATUSES.map((nilai) => ({ nilai, label: nilai }))]
   const ways = WAYS.map((nilai) => ({ nilai, label: nilai }))
-  const mayBePaid = (word: string): boolean =>
-    statuses.read(word) === 'dibayar' || (statuses.hasOrders && saysTransferred(word))
-  const isStatusKnown = (word: string): boolean =>
-    findKeadaan(word) !== undefined ||
-    mayBePaid(word) ||
-    OWN_STATUSES.includes(word) ||
-    statuses.read(word) === 'diproses' ||
-    statuses.isAnswered(word)
   return {
     field: FILE_FIELD,
     door: 'pembayaran',
@@ -118,7 +110,7 @@ export function paymentTable({ choices: programs, find, local, statuses }: Progr
     words: {
       program: { choices: programs, isKnown: (word) => find(word).length > 0 },
       periode: { choices: [], isKnown: (word) => isPeriod(word) || (local.size > 0 && namesRound(word)) },
-      keadaan: { choices: states, isKnown: isStatusKnown, guess: guessUncollected },
+      keadaan: { choices: states, isKnown: (word) => isStatusKnown(statuses, word), guess: guessUncollected },
       lewat: { choices: ways, isKnown: (word) => headingKey(word) === '' || findPayerKind(word) !== null },
     },
     verdict: {
@@ -127,7 +119,8 @@ export function paymentTable({ choices: programs, find, local, statuses }: Progr
       tellOut: (counted) => say('tabel.pembayaran.akibat', counted),
       doubt: (column, { names }) => (!names.includes('keadaan') && saysUnpaid(column) ? ['keadaan'] : []),
     },
-    isOut: (column, cell) => column === 'keadaan' && findKeadaan(cell) !== 'dibayar' && !mayBePaid(cell),
+    isOut: (column, cell) =>
+      column === 'keadaan' && findKeadaan(cell) !== 'dibayar' && !mayBePaid(statuses, cell),
     status: {
       column: 'keadaan',
       choices: [
@@ -143,6 +136,16 @@ export function paymentTable({ choices: programs, find, local, statuses }: Progr
     mistakenFor: ['usulan', 'penduduk', 'pergi'],
     missing: 'galat.kolom_pembayaran',
   }
+}
+
+function mayBePaid(statuses: Programs['statuses'], word: string): boolean {
+  return statuses.read(word) === 'dibayar' || (statuses.hasOrders && saysTransferred(word))
+}
+
+/** A sheet offers meanings for any other word, also where Setara has a likely one. */
+function isStatusKnown(statuses: Programs['statuses'], word: string): boolean {
+  if (findKeadaan(word) !== undefined || OWN_STATUSES.includes(word)) return true
+  return mayBePaid(statuses, word) || statuses.read(word) === 'diproses' || statuses.isAnswered(word)
 }
 
 function statesOf(...codes: KodeKeadaan[]): TableChoice[] {

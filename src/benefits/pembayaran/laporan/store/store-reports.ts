@@ -72,6 +72,9 @@ export function collectorCell(pembayaran_id: string): Cell {
   return { table: 'pembayaran', column: 'pengambil_enc', id: pembayaran_id }
 }
 
+/** The first row of an insert names the columns of all. */
+const NO_MEANING = { arti: null, arti_tanda: null, kata_id: null }
+
 function formatRow(act: Act, match: Outcome, sending: Sending): object {
   const { pembayaran_id, ulangan, placed } = match
   const { row, one, whose, ditandai, collector } = placed.report
@@ -112,7 +115,7 @@ function formatRow(act: Act, match: Outcome, sending: Sending): object {
     mitra_id: sending.mitra_id,
     kode_kabkota: one.kode_kabkota,
     ...lockText(act, 'pembayaran', pembayaran_id, row.kata_pengirim),
-    ...(row.arti && formatMeaning(act, pembayaran_id, row.kata_pengirim ?? '', row.arti)),
+    ...(row.arti ? formatMeaning(act, pembayaran_id, row.kata_pengirim ?? '', row.arti) : NO_MEANING),
     ...(row.keadaan === 'dibayar' && remark && lockRemark(act, pembayaran_id, remark)),
   }
 }
