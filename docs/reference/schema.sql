@@ -4281,6 +4281,8 @@ create policy baca on mitra_izin for select using ((current_user <> 'setara_petu
 create policy buat on mitra_izin for insert with check ((petugas_id = petugas_sesi()) and (peran = peran_sesi())
     and baru_saja(waktu) and ((current_user = 'setara_nasional') or ((peran = 'kepala_opd')
       and (pihak_luar = 'kementerian'))));
+create policy dijawab on mitra_izin for insert with check ((coalesce(membayar, '') = any (array['ya', 'tidak']))
+    or (not ('bantuan' = any (kolom))));
 grant select on mitra_izin to setara_nasional, setara_pekerja, setara_petugas;
 grant insert on mitra_izin to setara_nasional, setara_petugas;
 
@@ -6170,6 +6172,7 @@ create table penerima_unduhan (
   dilindungi uuid[],
   urutan integer,
   tertunda uuid[],
+  mengakhiri boolean default false not null,
   primary key (berkas_id, unduhan_id, kode_kabkota)
 );
 create index penerima_unduhan_tertunda on penerima_unduhan (kode_kabkota) where (tertunda is not null);

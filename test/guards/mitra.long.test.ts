@@ -100,6 +100,16 @@ test('a partner’s permission and its key are given by two officers of the mini
   )
 })
 
+test('a new permission that shows amounts says whether its partner pays', async () => {
+  const izin = await copy('mitra_izin', { izin_id: randomUUID(), kolom: ['bantuan'], membayar: null })
+  await assertGuard(
+    testDb,
+    () => direct(testDb, actor('joko'), [izin]),
+    DENIED,
+    await policyPart(testDb, 'mitra_izin', 'dijawab', /.+/),
+  )
+})
+
 test('one officer ends a key, and wakes up none that has ended', async () => {
   const end = (time: string): Sql => [`update mitra_kunci set kedaluwarsa = jam() + $1::interval`, time]
   assert.deepEqual(await direct(testDb, ratna, [end('0'), end('7 days')]), [1, 0])

@@ -1,8 +1,13 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
+import { parse } from 'csv-parse/sync'
 import { NEIGHBOURS } from '../../src/platform/db/protection.ts'
+import { NOVEMBER } from '../support/aid/kelayakan.ts'
+import { playMonth } from '../support/aid/ministry.ts'
+import { createMitra, IZIN } from '../support/aid/mitra.ts'
+import { askAs } from '../support/twin/orders.ts'
 import { DOORS, sendAll } from '../support/twin/acts.ts'
-import { MOTHER, NEIGHBOUR } from '../support/twin/people.ts'
+import { MOTHER, moveAway, NEIGHBOUR, seal } from '../support/twin/people.ts'
 import { usePhone } from '../support/twin/phone.ts'
 import { askBySms, fillForms, listPosts, pathsOf, postAll } from '../support/twin/posts.ts'
 import { findIds, listRoutes, namesIn, type Params, readAll, VALUES } from '../support/twin/reads.ts'
@@ -76,4 +81,32 @@ test('the verifiers still hear that the NIK of somebody who has moved is used ag
   assert.ok(rows.length > 0)
   await twins.ask('operator_desa', { url: '/petugas/lintas' })
   assertSame()
+})
+
+test('a bank reads the same removal of a sealed payee as of a mover, and only if it had her', async () => {
+  const [sealed, moved] = await twins.both(async (register) => {
+    const kolom_mitra = [...IZIN.kolom_mitra, 'no_kk', 'alamat']
+    for (const kode_mitra of ['bank', 'pos'])
+      register.tokens.set(kode_mitra, await createMitra(register, { kode_mitra, kolom_mitra }))
+    const read = async (who: string, periode: string, isi_daftar: string) => {
+      const query = new URLSearchParams({ program: 'BPNT', periode, wilayah: '3201', isi_daftar })
+      const file = await askAs(register, who, `/mitra/penerima/daftar.csv?${query}`)
+      const rows = parse<Record<string, string>>(file, { bom: true, columns: true })
+      return rows.filter((row) => row['nama_lengkap'] === NEIGHBOUR.nama_lengkap)
+    }
+    const [had] = await read('bank', '2026-11', 'semua')
+    await (register === twins.real ? seal(register, NEIGHBOUR) : moveAway(register, NEIGHBOUR))
+    await playMonth(register, { ...NOVEMBER, periode: '2026-12', benih: 'padi 2026-12' })
+    const rows = [...(await read('bank', '2026-12', 'perubahan')), ...(await read('bank', '2026-12', 'semua'))]
+    return {
+      rows: rows.map((row): Record<string, unknown> => ({ ...row, acuan: row['acuan'] === had?.['acuan'] })),
+      elsewhere: await read('pos', '2026-12', 'perubahan'),
+    }
+  })
+  assert.deepEqual(sealed.rows, moved.rows)
+  assert.deepEqual(
+    sealed.rows.map((row) => `${row['acuan']} ${row['perubahan']} ${row['periode']}`),
+    ['true berakhir 2026-12', 'true berakhir 2026-12'],
+  )
+  assert.deepEqual(sealed.elsewhere, [])
 })

@@ -39,7 +39,9 @@ export async function readIzin(act: Act, input: IzinInput) {
   const alamat_balik = linesOf(input.alamat_balik).map(readAddress)
   const kunci_publik = readKunciPublik(input.kunci_publik)
   const kolom = input.kolom_mitra.filter((one) => isKolomMitra(one))
+  const membayar = input.membayar ?? (await findMembayar(act, input.mitra_id))
   const faults = {
+    ...(membayar === null && kolom.includes('bantuan') && { membayar: 'galat.required' }),
     ...(!input.program_mitra.every((one) => SERVED.some(({ program }) => program === one)) && {
       program_mitra: 'galat.enum',
     }),
@@ -59,11 +61,21 @@ export async function readIzin(act: Act, input: IzinInput) {
     ...{ nama: input.nama_mitra, tujuan: input.tujuan_data, program: input.program_mitra, wilayah },
     ...{
       kolom,
+      membayar,
       batas_semenit: input.batas_semenit,
       sampai: addDays(input.hari_terakhir, 1),
     },
     ...{ cara_tanda: input.cara_tanda, kunci_publik: kunci_publik ?? null, alamat_balik },
   }
+}
+
+/** The answer that the partner's permission has given so far. */
+async function findMembayar({ tx }: Act, mitra_id: string | undefined): Promise<string | null> {
+  if (mitra_id === undefined) return null
+  const { rows } = await sql<{ membayar: string | null }>`
+    select nullif(membayar, 'lama') as membayar from mitra_izin where mitra_id = ${mitra_id}
+    order by waktu desc limit 1`.execute(tx)
+  return rows[0]?.membayar ?? null
 }
 
 function linesOf(text = ''): string[] {

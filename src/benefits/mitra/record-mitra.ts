@@ -59,8 +59,8 @@ export const recordMitra = defineOfficeAct('mitra', 'recordMitra', {
     const { peristiwa_id: izin_id, mitra_id: known, kode_mitra: kode, dasar } = input
     await requireOwn(act, known)
     const izin = await readIzin(act, input)
+    const { membayar } = izin
     const mitra_id = known ?? uuidFrom('mitra', izin_id)
-    const membayar = input.membayar ?? (await findMembayar(act, mitra_id))
     if (known === undefined)
       await insertRows(
         act.tx,
@@ -70,7 +70,6 @@ export const recordMitra = defineOfficeAct('mitra', 'recordMitra', {
       )
     const row = {
       ...{ ...izin, izin_id, mitra_id, dasar },
-      membayar,
       ...(await findDeciders(act, first)),
       daerah: daerahOf(act),
       waktu: act.now,
@@ -81,13 +80,6 @@ export const recordMitra = defineOfficeAct('mitra', 'recordMitra', {
     return { kunci_mitra: await createKunci(act, { mitra_id, from: izin_id, first }) }
   },
 })
-
-/** What the partner's permission has said so far. */
-async function findMembayar({ tx }: Act, mitra_id: string): Promise<string | null> {
-  const { rows } = await sql<{ membayar: string | null }>`
-    select membayar from mitra_izin where mitra_id = ${mitra_id} order by waktu desc limit 1`.execute(tx)
-  return rows[0]?.membayar ?? null
-}
 
 /** What everybody may know of a permission. */
 function tellIzin(input: IzinInput): JsonObject {

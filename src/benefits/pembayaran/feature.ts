@@ -5,7 +5,7 @@ import { lookPembayaran } from './look-pembayaran.ts'
 import { lookPenerima, untakenWork } from './list/look-penerima.ts'
 import { recordPembayaran } from './laporan/record-pembayaran.ts'
 import { takePenerima } from './list/take-penerima.ts'
-import { sharedListWork } from './list/shared-lists.ts'
+import { unsettledPayerWork } from './list/unsettled-payers.ts'
 import { traceDaftar } from './list/trace-daftar.ts'
 import { CATATAN_WORK, repairWork, sampleWork } from './catatan/catatan-work.ts'
 import { confirmCatatan, refuseCatatan } from './catatan/decide-catatan.ts'
@@ -56,8 +56,8 @@ export const feature: Feature<unknown, { findMitra: FindMitra; office: PageDeps 
   work: [
     untakenWork,
     deferredWork,
-    sharedListWork,
     statusWordWork,
+    unsettledPayerWork,
     sealedPayeeWork,
     ...ARREARS_WORK,
     ...CATATAN_WORK,

@@ -9,8 +9,9 @@ export interface HandoverCells {
   /**
    * `ditahan`: the row ends only because its payee can't be paid. `minta_antar`: it is paid to the payee, who may be unable to come.
    * `penyalur_lain`: another payer has its period. `tertunda`: it waits for a worker of the cluster, and a later download pays it.
+   * `sudah_dibayar`: it was reported as paid before it went out.
    */
-  cara_terima: Handover | 'ditahan' | 'minta_antar' | 'penyalur_lain' | 'tertunda'
+  cara_terima: Handover | 'ditahan' | 'minta_antar' | 'penyalur_lain' | 'tertunda' | 'sudah_dibayar'
   nik_wakil: string | null
   nama_wakil: string | null
 }

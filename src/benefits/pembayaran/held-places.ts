@@ -73,7 +73,7 @@ export async function findPlaces({ tx }: Act, list: List, whose: Whose): Promise
 }
 
 /** The sealed and these people or families, with each family that the people have had. */
-async function findWhose({ tx }: Act, { kode_kabkota }: List, ids: readonly string[]): Promise<Whose> {
+export async function findWhose({ tx }: Act, { kode_kabkota }: List, ids: readonly string[]): Promise<Whose> {
   const { rows: sealed } = await sql<{ individu_id: string }>`
     select individu_id from individu where kode_kabkota = ${kode_kabkota} and protection_level = 'tersegel'`.execute(
     tx,

@@ -7,8 +7,17 @@ import { createTestDatabase } from '../../../test/support/database.ts'
 import { createFamily, type Relative } from '../../../test/support/aid/jawaban.ts'
 import { playMonth } from '../../../test/support/aid/ministry.ts'
 import { createOfficeClient } from '../../../test/support/office-client.ts'
-import { act, actor, createRegency, DESA, listCitizen, runWithout } from '../../../test/support/regency.ts'
+import {
+  act,
+  actor,
+  createRegency,
+  DESA,
+  DESA_LAIN,
+  listCitizen,
+  runWithout,
+} from '../../../test/support/regency.ts'
 import { sealIndividu, unsealIndividu } from '../../records/individu/protection/seal-individu.ts'
+import { moveIndividu } from '../../records/individu/keluarga/change-keluarga.ts'
 import type { ListAsk } from './payees/recipients.ts'
 import { findUntaken } from './list/untaken-lists.ts'
 import { forgetOrders } from '../../../test/support/aid/payment-list.ts'
@@ -76,9 +85,9 @@ async function createOffice(t: TestContext, isAlone: boolean) {
       await sendOffice(regency, 'budi', unsealIndividu, input)
       await sendOffice(regency, 'hendra', unsealIndividu, { peristiwa_id: input.peristiwa_id })
     },
-    async nextMonth() {
-      await testDb.setJam('2026-12-05T09:00:00+07:00')
-      periode = '2026-12'
+    async nextMonth(next = '2026-12') {
+      await testDb.setJam(`${next}-05T09:00:00+07:00`)
+      periode = next
       await decide(periode)
     },
     isReminded: async () => (await act(regency, 'hendra', findUntaken)).some((one) => one.program === 'BPNT'),
@@ -87,6 +96,9 @@ async function createOffice(t: TestContext, isAlone: boolean) {
 
 const toPay = (rows: readonly Row[]) =>
   rows.flatMap((row) => (Number(row['jumlah']) > 0 ? (row['nama_lengkap'] ?? '') : [])).toSorted()
+
+const listChanges = (rows: readonly Row[]) =>
+  rows.map((row) => `${row['nama_lengkap']} ${row['perubahan']}`).toSorted()
 
 const noteOf = (rows: readonly Row[], nama: string) => {
   const row = rows.find((one) => one['nama_lengkap'] === nama) ?? assert.fail(nama)
@@ -126,11 +138,8 @@ for (const [way, isAlone] of [
 
     await nextMonth()
     const changes = await read('perubahan')
-    assert.deepEqual(
-      changes.map((row) => `${row['nama_lengkap']} ${row['perubahan']}`),
-      ['Ani baru'],
-    )
-    assert.ok(toPay(await read('dilindungi')).includes('Bunga'), 'she was not on the last whole list')
+    assert.deepEqual(listChanges(changes), ['Ani baru', 'Bunga berakhir', 'Citra berakhir', 'Dewi berakhir'])
+    assert.deepEqual(toPay(await read('dilindungi')), ['Bunga', 'Citra', 'Dewi'])
   })
 
   test(`${way}, the head's list comes first, or after a list of an earlier version or of changes only`, async (t) => {
@@ -155,10 +164,35 @@ for (const [way, isAlone] of [
     assert.match(noteOf(upgraded, 'Citra'), /^PERIKSA DAHULU. Mungkin ada di daftar untuk bank/)
 
     await nextMonth()
-    await read('perubahan')
-    const december = await read('dilindungi')
-    assert.deepEqual(toPay(december), ['Bunga'])
-    assert.match(noteOf(december, 'Citra'), /Bank mungkin masih membayarnya/)
+    assert.deepEqual(
+      listChanges(await read('perubahan')),
+      ['Citra berakhir'],
+      'no bank had Bunga',
+    )
+    assert.deepEqual(toPay(await read('dilindungi')), ['Bunga', 'Citra'])
+  })
+
+  test(`${way}, a bank is told once to stop paying a sealed payee, with the address that it had`, async (t) => {
+    const { read, seal, nextMonth, people, regency, testDb } = await createOffice(t, isAlone)
+    const had = (await read('semua')).find((row) => row['nama_lengkap'] === 'Ani')
+    await seal('Ani')
+    await sendOffice(regency, 'budi', moveIndividu, {
+      ...{ peristiwa_id: randomUUID(), individu_id: people.get('Ani')?.individu_id, sekeluarga: true },
+      ...{ kode_desa: DESA_LAIN, alamat: 'Rumah Aman 1', mulai: '2026-11-27', bukti: 'Suratnya.' },
+    })
+    assert.deepEqual(
+      listChanges(await read('perubahan')).filter((one) => one.startsWith('Ani')),
+      [],
+    )
+    await nextMonth()
+    const ended = { ...had, perubahan: 'berakhir', periode: '2026-12', jumlah: '' }
+    assert.deepEqual(await read('perubahan'), [ended])
+    // as a release leaves it that told no bank
+    await testDb.owner.query('update penerima_unduhan set mengakhiri = false')
+    await nextMonth('2027-01')
+    assert.deepEqual(await read('perubahan'), [{ ...ended, periode: '2027-01' }])
+    await nextMonth('2027-02')
+    assert.deepEqual(await read('perubahan'), [])
   })
 }
 

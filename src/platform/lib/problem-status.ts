@@ -341,6 +341,7 @@ export const STATUS = {
   'mitra.kunci_salah': 401,
   'mitra.berakhir': 403,
   'mitra.di_luar_izin': 403,
+  'mitra.belum_dijawab': 409,
   'mitra.daerah_lain': 403,
   'mitra.kode_dipakai': 409,
   'telaah.tidak_ada': 404,

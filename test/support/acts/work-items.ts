@@ -22,7 +22,7 @@ import { insertRows } from '../../../src/platform/db/insert-rows.ts'
 import { anomaliOf } from '../../../src/intake/usulan/record-nik-elsewhere.ts'
 import { nextPeriode } from '../../../src/core/periode/wib.ts'
 import { createFamily } from '../aid/jawaban.ts'
-import { createMitra, createMitraApp } from '../aid/mitra.ts'
+import { createMitra } from '../aid/mitra.ts'
 import { leaveUnreported, payStranger, sayCut } from './finding-inputs.ts'
 import {
   drawPaid,
@@ -361,16 +361,10 @@ export const WORK_ITEMS: Readonly<Record<string, Make>> = {
   selisih_daerah: before('acceptSelisih'),
   selisih_dpo: before('acceptSelisih'),
   async siapa_membayar({ regency, periode }) {
-    await runWithout(regency)
-    await createFamily(regency, 'Bu Terbaca', DESA, { program: 'BPNT' })
-    const url = `/mitra/penerima/daftar.csv?program=BPNT&periode=${periode}&wilayah=3201`
-    for (const kode_mitra of ['inspektorat', 'bank-diam']) {
-      const key = await createMitra(
-        regency,
-        { kode_mitra, hari_terakhir: `${nextPeriode(periode)}-28` },
-        true,
-      )
-      await createMitraApp(regency).inject({ url, headers: { authorization: `Bearer ${key}` } })
-    }
+    for (const kode_mitra of ['inspektorat', 'bank-diam'])
+      await createMitra(regency, { kode_mitra, hari_terakhir: `${nextPeriode(periode)}-28` }, true)
+    // as an earlier release stored them
+    await regency.testDb.owner.query(`update mitra_izin set membayar = null
+      where mitra_id in (select mitra_id from mitra where kode in ('inspektorat', 'bank-diam'))`)
   },
 }

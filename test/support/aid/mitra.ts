@@ -17,12 +17,13 @@ export const IZIN = {
   ...{ nama_mitra: 'Bank Contoh', kode_mitra: 'bank-contoh', tujuan_data: 'Menyalurkan bantuan sembako' },
   ...{ dasar: 'PKS 7/2026', program_mitra: ['BPNT'], wilayah_mitra: 'Kabupaten Bogor' },
   kolom_mitra: ['nik', 'nama_lengkap', 'tanggal_lahir', 'kode_desa', 'desil', 'keluarga', 'bantuan'],
-  ...{ hari_terakhir: '2027-06-30', batas_semenit: 6000, cara_tanda: 'tanpa' },
+  ...{ hari_terakhir: '2027-06-30', batas_semenit: 6000, cara_tanda: 'tanpa', membayar: 'ya' },
 }
 
 /** Ratna proposes a permission and Joko confirms it; without the ministry, Budi and Hendra. Returns the new partner's key. */
 export async function createMitra(regency: Regency, change: object = {}, isStandIn = false): Promise<string> {
-  const input = { ...IZIN, ...change }
+  const { membayar, ...permit } = { ...IZIN, ...change }
+  const input = { ...permit, ...(membayar && permit.kolom_mitra.includes('bantuan') && { membayar }) }
   if (isStandIn) await runWithout(regency)
   await send(regency, isStandIn ? 'budi' : 'ratna', recordMitra, input)
   const [done] = await send(regency, isStandIn ? 'hendra' : 'joko', recordMitra, input)

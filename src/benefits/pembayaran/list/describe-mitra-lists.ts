@@ -59,7 +59,7 @@ const ORDERS = [
   'If you pay this programme, your first download of a period makes its rows your payment orders.',
   'Later downloads are copies with the same `acuan` and amount: pay each once a period.',
   'Pay nothing where `jumlah_tahap` is 0, or `jumlah` in a monthly programme: that period has gone out under another row or list.',
-  'With `cara_terima` `penyalur_lain`, another payer has its order.',
+  'With `cara_terima` `penyalur_lain`, another payer has its order. With `sudah_dibayar`, it was reported as paid before the list went out.',
 ].join(' ')
 const FILE = { '*/*': {} }
 

@@ -25,6 +25,8 @@ export interface Download extends ListAsk {
   isWhole: boolean
   /** Nobody was sealed while it was read. */
   isExact: boolean
+  /** It ended its receiver's rows of sealed payees. */
+  hasRemovals: boolean
 }
 
 /** The downloads of a programme's lists from the month `since` to the list's own, oldest first. Only the head and the system read them. */
@@ -37,7 +39,7 @@ export async function findDownloads(
     select b.berkas_id, b.program, b.periode, b.wilayah, b.isi_daftar, b.kode_kabkota, coalesce(u.waktu, b.waktu) as waktu,
       case when b.mitra is null then '' else b.pengambil_id::text end as receiver, coalesce(b.mitra, g.nama, b.kode) as nama,
       b.tercatat as "isRecorded", u.urutan, coalesce(u.dilindungi, u.tempat) as tempat,
-      b.sidik is not null as "isWhole", coalesce(u.pasti, false) as "isExact", u.tertunda
+      b.sidik is not null as "isWhole", coalesce(u.pasti, false) as "isExact", u.tertunda, coalesce(u.mengakhiri, false) as "hasRemovals"
     from penerima_berkas b
     left join penerima_unduhan u on u.berkas_id = b.berkas_id and u.kode_kabkota = b.kode_kabkota
     left join petugas g on g.petugas_id = b.pengambil_id
@@ -59,9 +61,9 @@ export async function recordDownload(
     tertunda?: readonly string[] | null
   },
 ): Promise<void> {
-  await sql`insert into penerima_unduhan (unduhan_id, berkas_id, tempat, pasti, waktu, urutan, dilindungi, tertunda, kode_kabkota)
+  await sql`insert into penerima_unduhan (unduhan_id, berkas_id, tempat, pasti, waktu, urutan, dilindungi, tertunda, mengakhiri, kode_kabkota)
     values (${uuid7(act.now)}, ${download.berkas_id}, ${download.dilindungi}::uuid[], ${download.pasti}, ${act.now},
-      ${download.urutan}, ${download.dilindungi}::uuid[], ${download.tertunda ?? null}::uuid[], ${download.kode_kabkota})`.execute(
+      ${download.urutan}, ${download.dilindungi}::uuid[], ${download.tertunda ?? null}::uuid[], true, ${download.kode_kabkota})`.execute(
     act.tx,
   )
 }

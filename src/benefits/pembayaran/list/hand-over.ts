@@ -11,6 +11,7 @@ import type { Part } from './split-list.ts'
 import { findCountedSplits } from '../recorded/counted-splits.ts'
 import { findVoidHolders, findWrittenOffLines } from './void-lines.ts'
 import { markDecidedLines, priceDecidedLines } from './decided-lines.ts'
+import { markReportedLines } from './reported-lines.ts'
 
 /** Orders a batch of lines before any of them leaves, and returns what differs for those that were ordered before. */
 type HandOver = (act: Act, lines: readonly ListedLine[]) => Promise<Overrides>
@@ -27,7 +28,7 @@ export async function beginHandOver(opening: Act, part: Part, { withheld }: Spli
     waktu: opening.now,
   }
   const absent = await findAbsent(opening, part.kode_kabkota)
-  const list = { ...part, dispatch, payer, absent, movers: await findMovers(opening, part) }
+  const list = { ...part, dispatch, absent, movers: await findMovers(opening, part) }
   const held = dispatch.dilindungi ? await findHeld(opening, part, '') : null
   const counted = part.isRecorded ? await findCountedSplits(opening, part) : null
   const voided = await findVoidHolders(opening, part)
@@ -49,6 +50,7 @@ export async function beginHandOver(opening: Act, part: Part, { withheld }: Spli
       : priceRepeats(act, list, repeats)
     for (const line of emptied) overrides.set(line, { ...overrides.get(line), jumlah_tahap: 0 })
     markDecidedLines(act, list, decided, repeats, overrides)
+    await markReportedLines(act, list, lines, repeats, overrides)
     if (part.isi_daftar === 'perubahan' && part.periode_lalu !== null)
       for (const line of [...changed, ...(await findRevived(act, list, part.periode_lalu, lines))])
         overrides.set(line, { ...overrides.get(line), isNews: true })

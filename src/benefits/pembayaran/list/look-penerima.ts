@@ -9,7 +9,7 @@ import { dateOf, monthOf } from '../../../core/periode/wib.ts'
 import { nameOfProgram } from '../../../core/aturan/load-programs.ts'
 import { PROGRAM_PAGE, programAddress } from '../../program/public.ts'
 import type { TakenList } from './take-penerima.ts'
-import { lookSharedLists } from './shared-lists.ts'
+import { lookUnsettledPayers } from './unsettled-payers.ts'
 import { findUntaken } from './untaken-lists.ts'
 import { type Work, defineWork } from '../../../core/work/work.ts'
 import { lookWithheld } from '../look-withheld.ts'
@@ -57,7 +57,7 @@ export async function lookPenerima(act: Act): Promise<Look> {
   }
   return {
     sections: [
-      ...(await lookSharedLists(act)),
+      ...(await lookUnsettledPayers(act)),
       ...(await lookUntaken(act)),
       ...(await lookDeferred(act)),
       ...(await lookWithheld(act)),

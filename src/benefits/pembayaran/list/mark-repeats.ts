@@ -1,7 +1,7 @@
 import { openAmounts } from '../../../core/kepesertaan/hak/sealed-amount.ts'
 import { findSentOrders, originOf, type SentOrder } from '../../../core/kepesertaan/perintah/order-store.ts'
 import { formatTanggal } from '../../../core/periode/calendar.ts'
-import { dateOf, monthOf, previousPeriode } from '../../../core/periode/wib.ts'
+import { dateOf, monthOf } from '../../../core/periode/wib.ts'
 import type { Act } from '../../../platform/audit/act.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { listPeriod } from '../../../core/aturan/owed-months.ts'
@@ -10,6 +10,7 @@ import type { ListedLine, Overrides } from '../payees/recipients.ts'
 import { findPlacesOfLines, periodOfList } from '../perintah/find-sent.ts'
 import { compareOrder, type DueLine, type Outgoing, type Repeat } from '../perintah/place-orders.ts'
 import type { Download } from './download-store.ts'
+import { findFirstPaid } from './reported-lines.ts'
 import { sql } from 'kysely'
 import { findCorrections, sumDeductions } from '../../../core/kepesertaan/hak/corrections.ts'
 
@@ -48,7 +49,7 @@ export function markDeferred(list: Outgoing, lines: readonly ListedLine[], overr
   return overrides
 }
 
-/** The lines for which this receiver read 0 in the period before, or that a correction sets apart from it. If it takes only changes, it would go on paying that. */
+/** The lines for which this receiver read less than their amount in the period before, or that a correction sets apart from it. If it takes only changes, it would go on paying that. */
 export async function findRevived(
   act: Act,
   list: Outgoing,
@@ -67,9 +68,11 @@ export async function findRevived(
   const corrected = new Set(
     corrections.filter((own) => sumDeductions(act, own) !== 0).map((own) => own[0]?.tempat_id),
   )
+  const paidAt = await findFirstPaid(act, before, lines)
   return lines.filter((line) => {
     if (corrected.has(placeOf(line))) return true
     const order = orders.get(placeOf(line))
+    if (order && paidAt(line) < order.dispatch.waktu.getTime()) return true
     // the only known amount of recorded components is a split's 0
     if (order?.nilai_enc && line.rupiah === null) return true
     return order !== undefined && compareOrder(list, line, order) !== 'copy'
@@ -95,17 +98,15 @@ export async function markForHead(
       isOfMonth(periode) &&
       (berkas_id !== list.dispatch.berkas_id || places.some(({ id }) => !tempat.includes(id))),
   )
-  const standing = await findStanding(act, list, downloads, lines)
   const overrides = priceRepeats(act, list, repeats)
   for (const line of lines) {
     const { order, kind } = repeats.get(line) ?? {}
-    const again = earlier.find(
+    const carrier = earlier.find(
       ({ tempat, tertunda, wilayah }) =>
         tempat.includes(line.id) && !tertunda?.includes(line.id) && line.kode_desa.startsWith(wilayah),
     )
     const isOut =
       order && order.dispatch.berkas_id !== list.dispatch.berkas_id && isOfMonth(order.dispatch.daftar)
-    const carrier = again ?? standing.get(line)
     const sudah_keluar =
       order && (isOut || kind !== 'copy')
         ? formatOrder(order, list, downloads)
@@ -121,36 +122,6 @@ export async function markForHead(
   return overrides
 }
 
-/** Who takes only changes goes on paying from the last whole list, and no list tells them that somebody was sealed. */
-async function findStanding(
-  act: Act,
-  list: Outgoing,
-  downloads: readonly Download[],
-  lines: readonly ListedLine[],
-): Promise<Map<ListedLine, Download>> {
-  const forBanks = downloads.filter(({ isi_daftar }) => isi_daftar !== 'dilindungi')
-  const receivers = Map.groupBy(forBanks, ({ receiver, wilayah }) => `${receiver} ${wilayah}`)
-  const inUse = [...receivers.values()].flatMap((own) => {
-    const last = own.at(-1)
-    if (last?.isi_daftar !== 'perubahan' || last.periode < previousPeriode(monthOf(list.periode))) return []
-    const start = own.findLastIndex(({ isi_daftar }) => isi_daftar === 'semua')
-    return own.slice(Math.max(start, 0))
-  })
-  const standing = new Map<ListedLine, Download>()
-  if (inUse.length === 0) return standing
-  const placeOf = await findPlacesOfLines(act, list, lines)
-  for (const download of inUse.toReversed()) {
-    const orders = await findSentOrders(act, periodOfList(download), lines.map(placeOf))
-    const sent = orders.filter(
-      (one) => !one.dispatch.dilindungi && one.kode_desa.startsWith(download.wilayah),
-    )
-    for (const line of lines)
-      if (!download.tempat?.includes(line.id) && sent.some(({ tempat_id }) => tempat_id === placeOf(line)))
-        standing.set(line, { ...download, isi_daftar: 'perubahan' })
-  }
-  return standing
-}
-
 function formatOrder(order: SentOrder, list: Outgoing, downloads: readonly Download[]): string {
   const { berkas_id, waktu } = order.dispatch
   const hari = formatTanggal(dateOf(waktu))
@@ -161,7 +132,6 @@ function formatOrder(order: SentOrder, list: Outgoing, downloads: readonly Downl
 
 function formatDownload({ isi_daftar, isWhole, isExact, nama, waktu }: Download): string {
   const said = { nama, hari: formatTanggal(dateOf(waktu)) }
-  if (isi_daftar === 'perubahan') return say('sudah_keluar.perubahan', said)
   const whose = isi_daftar === 'dilindungi' ? 'dilindungi' : 'bank'
   return say(`sudah_keluar.${whose}${isWhole && isExact ? '' : '.mungkin'}`, said)
 }

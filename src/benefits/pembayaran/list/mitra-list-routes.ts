@@ -20,6 +20,9 @@ import { readNews } from '../laporan/record-pembayaran.ts'
 import { listFile, sidikFile } from './send-list.ts'
 import { noteTaken, openTaken } from './take-penerima.ts'
 import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
+import { keepToReach } from '../../../platform/db/reach.ts'
+import { SISTEM } from '../../log/require-logged.ts'
+import { requireSettled } from './unsettled-payers.ts'
 
 const FILE_BYTES = LIMITS.fileBytes
 /** Lists in one answer. */
@@ -69,11 +72,13 @@ export function addMitraListRoutes(app: FastifyInstance, deps: ActDeps & { findM
     const { bentuk } = request.params
     const asked = { program, periode, wilayah, isi_daftar, bentuk }
     const taken = { berkas_id: uuid7(new Date()), ...asked, guna: 'serahkan' as const }
-    const written = await run(async (act) => {
-      const regencies = await findWritten(act, taken)
-      if (regencies.length === 0) throw new Problem('halaman.tidak_ada')
-      await noteTaken(act, taken, regencies, { pengambil_id, izin_id, mitra: nama, tujuan })
-      return regencies
+    const written = await run((act) => findWritten(act, taken))
+    if (written.length === 0) throw new Problem('halaman.tidak_ada')
+    const regencies = written.map(({ kode_kabkota }) => kode_kabkota)
+    await runAct(deps, SISTEM, (act) => requireSettled(act, { mitra_id: pengambil_id, program }, regencies))
+    await run(async (act) => {
+      await keepToReach(act.tx)
+      await noteTaken(act, taken, written, { pengambil_id, izin_id, mitra: nama, tujuan })
     })
     const mark = openMark(deps.keystore, pengambil_id)
     const sending = { deps, run: seeingMovers(run), written, mark, columns: listPermitted(mitra) }

@@ -102,13 +102,7 @@ async function findLines(
     actor.peran === 'mitra' && actor.desa !== ''
       ? sql`and b.kode_desa ^@ any (${actor.tugas}::text[])`
       : sql``
-  const held = sql`any (${split.held}::uuid[])`
-  // a bank that takes only changes would go on paying the member who had the place before its sealed payee
-  const mayReplace = ask.isi_daftar === 'perubahan' && split.held.length > 0
-  const isKept = mayReplace
-    ? sql`and not (k.keluarga_id = ${held} and k.individu_id <> l.individu_id)`
-    : sql``
-  const isHeld = sql`(i.protection_level = 'tersegel' or ${id} = ${held} ${mayReplace ? sql`and not p."isEnded"` : sql``})`
+  const isHeld = sql`(i.protection_level = 'tersegel' or ${id} = any (${split.held}::uuid[]))`
   const { rows } = await sql<Line>`
     select ${id} as id, p.* from (
       select k.keluarga_id, k.individu_id, k.kode_desa, k.nilai_enc, l.individu_id as individu_lalu,
@@ -117,7 +111,7 @@ async function findLines(
       union all
       select l.keluarga_id, l.individu_id, l.kode_desa, null, l.individu_id, l.kode_desa, l.nilai_enc, true, l.kode_kabkota
       from (${placesOf(periode_lalu, here)}) l
-      where not exists (select k.keluarga_id from (${placesOf(ask.periode, permitted)}) k where ${isSame('k', 'l')} ${isKept})) p
+      where not exists (select k.keluarga_id from (${placesOf(ask.periode, permitted)}) k where ${isSame('k', 'l')})) p
     where (select ${ask.isi_daftar === 'dilindungi' ? isHeld : sql`not ${isHeld}`} from individu i
       where i.individu_id = p.individu_id and i.kode_kabkota = p.kode_kabkota and i.kode_kabkota = ${kode_kabkota})`.execute(
     tx,

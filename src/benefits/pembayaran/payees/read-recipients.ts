@@ -9,6 +9,8 @@ import { nameLines } from './name-lines.ts'
 interface Reading {
   mark: Mark
   split: Split
+  /** Ended rows that the session can't read. They take their places among the others. */
+  removals: readonly Recipient[]
   /** Gets each batch once its rows can be made, and before they leave. */
   order: (lines: readonly ListedLine[]) => Promise<Overrides>
 }
@@ -23,10 +25,20 @@ export async function* readRecipients(
   written: readonly Written[],
   reading: Reading,
 ): AsyncGenerator<Recipient[]> {
+  let { removals } = reading
   for await (const { wanted, villages } of walkVillages(run, ask, written, reading.split)) {
     const rows = await readVillages(run, wanted, villages, reading)
-    yield rows.toSorted((a, b) => order(a.kode_desa, b.kode_desa) || order(a.acuan, b.acuan))
+    const { due = [], later = [] } = Object.groupBy(removals, ({ kode_desa }) =>
+      kode_desa <= (villages.at(-1) ?? '') ? 'due' : 'later',
+    )
+    removals = later
+    yield sortRows([...rows, ...due])
   }
+  if (removals.length > 0) yield sortRows(removals)
+}
+
+function sortRows(rows: readonly Recipient[]): Recipient[] {
+  return rows.toSorted((a, b) => order(a.kode_desa, b.kode_desa) || order(a.acuan, b.acuan))
 }
 
 const order = (a: string, b: string) => (a < b ? -1 : Number(a > b))

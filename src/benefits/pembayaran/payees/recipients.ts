@@ -1,5 +1,6 @@
 import type { Entry } from '../../../core/kepesertaan/hak/entries.ts'
 import type { Kuasa } from '../../../core/kepesertaan/payee/kuasa.ts'
+import type { IndividuVersi } from '../../../core/penduduk/individu.ts'
 import type { HandoverCells } from '../handover.ts'
 import type { Withheld } from '../withhold.ts'
 import type { ArrearsList } from '../susulan/susulan-store.ts'
@@ -44,6 +45,12 @@ export interface Recipient extends HandoverCells {
 export interface ListedLine extends DueLine {
   id: string
   jumlah: number | null
+}
+
+/** A row that ends for a receiver who had it, with the facts that it had. */
+export interface Removal extends Pick<Entry, 'keluarga_id' | 'individu_id' | 'kode_desa'> {
+  fakta: IndividuVersi
+  no_kk: string | null
 }
 
 type Cells = Pick<

@@ -62,7 +62,7 @@ async function adopt(act: Act, list: Pending): Promise<void> {
       (line) => heads.has(holderOf(FOR_PEOPLE.includes(list.program), line)) === dilindungi,
     )
     const dispatch = { berkas_id, daftar, waktu, dilindungi, penyalur_id }
-    await placeOrders(act, { ...download, dispatch, payer, movers }, lines)
+    await placeOrders(act, { ...download, dispatch, movers }, lines)
   }
 }
 

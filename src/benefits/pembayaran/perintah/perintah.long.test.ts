@@ -6,7 +6,7 @@ import { confirmChanges } from '../../../../test/support/aid/catatan-bantuan.ts'
 import { createFamily, type Family } from '../../../../test/support/aid/jawaban.ts'
 import { NOVEMBER } from '../../../../test/support/aid/kelayakan.ts'
 import { playMonth, send } from '../../../../test/support/aid/ministry.ts'
-import { createMitra, createMitraApp } from '../../../../test/support/aid/mitra.ts'
+import { createMitra, createMitraApp, IZIN } from '../../../../test/support/aid/mitra.ts'
 import { forgetOrders } from '../../../../test/support/aid/payment-list.ts'
 import { sendOffice } from '../../../../test/support/cases.ts'
 import { createTestDatabase } from '../../../../test/support/database.ts'
@@ -61,23 +61,25 @@ async function createOffice(t: TestContext) {
       )
       return family
     },
-    async admit(kode_mitra: string, wilayah: string, membayar?: 'ya' | 'tidak') {
+    /** Null and `lama` are what earlier releases stored in place of an answer. */
+    async admit(kode_mitra: string, wilayah: string, membayar: 'ya' | 'lama' | null = 'ya') {
       const permit = {
         kode_mitra,
         program_mitra: ['PKH'],
         wilayah_mitra: wilayah,
         nama_mitra: kode_mitra,
         hari_terakhir: '2027-10-31',
-        ...(membayar && { membayar }),
       }
       const headers = { authorization: `Bearer ${await createMitra(regency, permit)}` }
+      await testDb.owner.query('update mitra_izin set membayar = $1 where nama = $2', [membayar, kode_mitra])
       const app = createMitraApp(regency)
-      const fetchList = async (periode: string, isi_daftar = 'semua') => {
+      const get = (periode: string, isi_daftar = 'semua') => {
         const query = { program: 'PKH', periode, wilayah, isi_daftar }
-        return rowsOf(await app.inject({ url: '/mitra/penerima/daftar.csv', query, headers }))
+        return app.inject({ url: '/mitra/penerima/daftar.csv', query, headers })
       }
-      const report = async (nik = '') => {
-        const payload = `nik,program,periode,keadaan,tanggal,jumlah\n${nik},PKH,2027-01,dibayar,2027-01-30,600000`
+      const fetchList = async (periode: string, isi_daftar?: string) => rowsOf(await get(periode, isi_daftar))
+      const report = async (nik = '', jumlah = 600_000) => {
+        const payload = `nik,program,periode,keadaan,tanggal,jumlah\n${nik},PKH,2027-01,dibayar,2027-01-30,${jumlah}`
         const sent = {
           url: '/mitra/pembayaran',
           headers: { ...headers, 'content-type': 'text/csv' },
@@ -92,7 +94,7 @@ async function createOffice(t: TestContext) {
         const { rows } = await testDb.owner.query('select mitra_id from mitra where kode = $1', [kode_mitra])
         await createMitra(regency, { ...permit, ...rows[0], membayar: answer })
       }
-      return Object.assign(fetchList, { report, declare })
+      return Object.assign(fetchList, { get, report, declare })
     },
     async inFebruary(tindakan: string, { individu_id }: Family, input: object) {
       await testDb.setJam('2027-02-02T09:00:00+07:00')
@@ -177,7 +179,7 @@ test('a look shows what a hand-over would send, and changes nothing', async (t) 
 test('of two payers that download at once, one reads each amount, and reads it again', async (t) => {
   const { add, admit, decide } = await createOffice(t)
   await add('Ani')
-  const payers = [await admit('bank', '3201', 'ya'), await admit('pos', '3201', 'ya')]
+  const payers = [await admit('bank', '3201'), await admit('pos', '3201')]
   await decide('2027-01')
   const fetchBoth = () => Promise.all(payers.map((payer) => payer('2027-01')))
   const files = await fetchBoth()
@@ -247,106 +249,99 @@ test('a bank reports whom it has paid after she has left its district, and learn
   assert.deepEqual(await post.report(bibah.nik), { dicatat: 0, sudah_tercatat: 0, tanpa_orang: [2] })
 })
 
-test('two silent partners both read every amount, and the office has one task until it knows who pays', async (t) => {
-  const { add, admit, ask, decide, regency, testDb } = await createOffice(t)
-  await add('Ani')
-  const [inspectorate, bank] = [await admit('inspektorat', '3201'), await admit('bank', '3201')]
-  const countTasks = async () =>
-    (await ask('budi', 'GET', '/petugas/tugas')).body.match(/Pastikan mitra mana yang membayar/g)?.length ?? 0
-  await decide('2027-01')
-  assert.deepEqual([amountsOf(await inspectorate('2027-01')), await countTasks()], [['Ani 600000'], 0])
-  for (const partner of [bank, inspectorate, bank])
-    assert.deepEqual(amountsOf(await partner('2027-01')), ['Ani 600000'])
-  assert.equal(await countTasks(), 1)
-  assert.match((await ask('budi', 'GET', '/petugas/penerima')).body, /inspektorat membaca daftar yang sama/)
-  await testDb.setJam('2027-01-30T09:00:00+07:00')
-  await inspectorate.declare('tidak')
-  assert.deepEqual([amountsOf(await bank('2027-01')), await countTasks()], [['Ani 600000'], 0])
+test('a permission that shows amounts must say whether its partner pays, by form and by API', async (t) => {
+  const { admit, ask, regency, testDb } = await createOffice(t)
+  const propose = async (change: object) => {
+    const sent = { ...IZIN, peristiwa_id: randomUUID(), membayar: undefined, ...change }
+    const { statusCode, body } = await ask('ratna', 'POST', '/api/v1/mitra/recordMitra', sent)
+    return statusCode === 200 || body
+  }
+  assert.match(String(await propose({})), /masukan.tidak_sah.*membayar/s)
+  assert.equal(await propose({ kolom_mitra: ['nik'] }), true)
+  for (const stored of ['ya', 'lama', null] as const) {
+    const kode_mitra = `bank-${stored}`
+    await admit(kode_mitra, '3201', stored)
+    const { rows } = await testDb.owner.query('select mitra_id from mitra where kode = $1', [kode_mitra])
+    assert.equal((await propose({ ...rows[0], kode_mitra })) === true, stored === 'ya')
+  }
   const form = { peristiwa_id: randomUUID(), nama_mitra: 'Pos', membayar: '' }
-  const { body } = await postForm(
-    createOfficeApp(doorsOf(regency)),
-    'ratna',
-    '/petugas/mitra/recordMitra',
-    form,
-  )
+  const app = createOfficeApp(doorsOf(regency))
+  const { body } = await postForm(app, 'ratna', '/petugas/mitra/recordMitra', form)
   assert.match(body, /membayarkan bantuan\?<\/label>.*id="membayar-galat"/s)
 })
 
-test('a payer that reads a list after a silent partner is a task too, and one that reads it first is none', async (t) => {
+test('two partners whose stored permissions lack the answer get no list until officers settle it', async (t) => {
   const { add, admit, ask, decide, testDb } = await createOffice(t)
   await add('Ani')
-  const [bank, post] = [await admit('bank', '3201'), await admit('pos', '3201', 'ya')]
-  const isTask = async () =>
-    /mitra mana yang membayar/.test((await ask('budi', 'GET', '/petugas/tugas')).body)
+  const [inspectorate, bank] = [await admit('inspektorat', '3201', null), await admit('bank', DESA, 'lama')]
+  const countTasks = async () =>
+    (await ask('budi', 'GET', '/petugas/tugas')).body.match(/Pastikan mitra mana yang membayar/g)?.length ?? 0
   await decide('2027-01')
-  await post('2027-01')
+  for (const partner of [inspectorate, bank])
+    for (const isi_daftar of ['semua', 'perubahan', 'susulan']) {
+      const { statusCode, body } = await partner.get('2027-01', isi_daftar)
+      assert.deepEqual([statusCode, /mitra.belum_dijawab/.test(body)], [409, true], body)
+    }
+  assert.equal((await testDb.owner.query('select from penerima_berkas')).rowCount, 0)
+  assert.equal(await countTasks(), 1)
+  assert.match((await ask('budi', 'GET', '/petugas/penerima')).body, /inspektorat tidak bisa mengunduh/)
   await testDb.setJam('2027-01-30T09:00:00+07:00')
-  assert.deepEqual([amountsOf(await bank('2027-01')), await isTask()], [['Ani 0'], false])
-  for (const periode of ['2027-02', '2027-03', '2027-04']) await decide(periode)
-  await bank('2027-04')
-  await testDb.setJam('2027-04-30T09:00:00+07:00')
-  assert.deepEqual([amountsOf(await post('2027-04')), await isTask()], [['Ani 600000'], true])
+  await inspectorate.declare('tidak')
+  assert.deepEqual(amountsOf(await inspectorate('2027-01')), ['Ani 600000'])
+  assert.deepEqual([amountsOf(await bank('2027-01')), await countTasks()], [['Ani 600000'], 0])
 })
 
-test('a payer takes over what a silent partner holds, who then yields only to one that has said that it pays', async (t) => {
+test('without the answer, a partner pays while it is alone or once it has reported, and its orders stand', async (t) => {
   const { add, admit, decide, testDb } = await createOffice(t)
   const ani = await add('Ani')
   await add('Bibah')
   const full = ['Ani 600000', 'Bibah 600000']
-  const inspectorate = await admit('inspektorat', '3201')
+  const bank = await admit('bank', '3201', 'lama')
   await decide('2027-01')
-  await inspectorate('2027-01')
-  await testDb.setJam('2027-01-30T09:00:00+07:00')
-  const [bank, post] = [await admit('bank', '3201'), await admit('pos', '3201', 'ya')]
   assert.deepEqual(amountsOf(await bank('2027-01')), full)
-  assert.equal((await bank.report(ani.nik)).dicatat, 1)
-  for (const partner of [bank, inspectorate]) assert.deepEqual(amountsOf(await partner('2027-01')), full)
+  await testDb.setJam('2027-01-30T09:00:00+07:00')
+  const post = await admit('pos', '3201')
+  assert.equal((await bank.get('2027-01')).statusCode, 409)
   assert.deepEqual(amountsOf(await post('2027-01')), ['Ani 0', 'Bibah 0'])
-  for (const periode of ['2027-02', '2027-03', '2027-04']) await decide(periode)
-  for (const partner of [inspectorate, post]) assert.deepEqual(amountsOf(await partner('2027-04')), full)
-  for (const partner of [bank, inspectorate])
-    assert.deepEqual(amountsOf(await partner('2027-04')), ['Ani 0', 'Bibah 0'])
+  await bank.report(ani.nik)
+  assert.deepEqual(amountsOf(await bank('2027-01')), full)
 })
 
-test('a silent partner’s order waits for a bank that was known to pay, and not for one that has read its copy', async (t) => {
-  for (const [membayar, due] of [
-    ['ya', 'Ani 600000'],
-    [undefined, 'Ani 0'],
-  ] as const) {
-    const { add, admit, decide, regency, take, testDb } = await createOffice(t)
-    const [ani, bibah] = [await add('Ani'), await add('Bibah')]
-    const [inspectorate, bank] = [await admit('inspektorat', '3201'), await admit('bank', '3201', membayar)]
-    for (const periode of ['2027-01', '2027-02', '2027-03']) await decide(periode)
-    await bank('2027-01')
-    await decide('2027-04')
-    await inspectorate('2027-04')
-    if (!membayar) await bank('2027-04')
-    await testDb.setJam('2027-04-30T09:00:00+07:00')
-    await bank.report(bibah.nik)
-    await sendOffice(regency, 'budi', sealIndividu, {
-      peristiwa_id: randomUUID(),
-      individu_id: ani.individu_id,
-      diminta_oleh: 'diri',
-    })
-    assert.deepEqual(amountsOf(await take('2027-04', { isi_daftar: 'dilindungi' })), [due])
-  }
-})
-
-test('an arrear that a silent partner has read reaches each other partner once, also on a later list', async (t) => {
-  const { add, admit, decide, inFebruary, take } = await createOffice(t)
+test('an arrear stays with the payer that fetched it, also when that one is stopped', async (t) => {
+  const { add, admit, decide, inFebruary, take, testDb } = await createOffice(t)
   const [bride, groom] = [await add('Bibah'), await add('Bakri')]
-  const [inspectorate, bank] = [await admit('inspektorat', '3201'), await admit('bank', '3201')]
-  const post = await admit('pos', '3201', 'ya')
+  const [bank, post] = [await admit('bank', '3201'), await admit('pos', '3201')]
   await decide('2027-01')
   await inFebruary('recordPerkawinan', bride, { nomor_pasangan: groom.nik, tinggal: 'keluarga_pasangan' })
   await decide('2027-02')
   await take('2027-02')
   const owed = ['Bibah 200000', 'Bibah 200000', 'Bibah 200000']
-  for (const column of ['jumlah', 'jumlah_sudah_keluar'])
-    for (const partner of [inspectorate, bank])
-      assert.deepEqual(amountsOf(await partner('2027-02', 'susulan'), column), owed)
-  await decide('2027-03')
+  assert.deepEqual(amountsOf(await bank('2027-02', 'susulan'), 'jumlah'), owed)
+  await testDb.owner.query(`update mitra set dihentikan = jam() where kode = 'bank'`)
+  assert.deepEqual(amountsOf(await post('2027-02', 'susulan'), 'jumlah_sudah_keluar'), owed)
+})
+
+test('what was reported as paid before its list went out is not paid again, and the next period is', async (t) => {
+  const { add, admit, decide, take, testDb } = await createOffice(t)
+  const [ani, bibah, cucu] = [await add('Ani'), await add('Bibah'), await add('Cucu')]
+  const bank = await admit('bank', '3201')
+  const read = (rows: readonly Row[]) =>
+    rows.map((row) => `${row['nama_lengkap']} ${row['jumlah_tahap']} ${row['cara_terima']}`).toSorted()
+  await decide('2027-01')
+  await testDb.setJam('2027-01-30T09:00:00+07:00')
+  await bank.report(ani.nik)
+  await bank.report(bibah.nik, 150_000)
+  await testDb.setJam('2027-01-30T10:00:00+07:00')
+  const expected = ['Ani 0 sudah_dibayar', 'Bibah 450000 sendiri', 'Cucu 600000 sendiri']
+  assert.deepEqual(read(await take('2027-01', { guna_daftar: 'lihat' })), expected)
+  assert.deepEqual(read(await take('2027-01')), expected)
+  assert.deepEqual(read(await bank('2027-01')), expected)
+  await testDb.setJam('2027-01-30T11:00:00+07:00')
+  await bank.report(bibah.nik, 450_000)
+  await bank.report(cucu.nik)
+  for (const periode of ['2027-02', '2027-03']) await decide(periode)
+  assert.deepEqual(read(await bank('2027-03')), expected, 'a copy')
   assert.deepEqual(await bank('2027-03', 'susulan'), [])
-  for (const column of ['jumlah', 'jumlah_sudah_keluar'])
-    assert.deepEqual(amountsOf(await post('2027-03', 'susulan'), column), owed)
+  await decide('2027-04')
+  assert.deepEqual(amountsOf(await bank('2027-04', 'perubahan')), ['Ani 600000', 'Bibah 600000'])
 })

@@ -10,7 +10,7 @@ import {
   originOf,
   type SentOrder,
 } from '../../../core/kepesertaan/perintah/order-store.ts'
-import { findWaiting, type Payer } from '../../../core/kepesertaan/perintah/payers.ts'
+import { findWaiting } from '../../../core/kepesertaan/perintah/payers.ts'
 import type { Act } from '../../../platform/audit/act.ts'
 import { FOR_PEOPLE } from '../../../core/aturan/load-programs.ts'
 import { findLiveOrders, findPlacesOfLines, freeOrders, periodOfList } from './find-sent.ts'
@@ -22,8 +22,6 @@ export interface Outgoing extends OrderPeriod {
   urutan?: number | null | undefined
   wilayah: string
   dispatch: Dispatch
-  /** The partner that the dispatch names. */
-  payer?: Payer | undefined
   /** From `findMovers`. */
   movers: ReadonlySet<string>
   deferred?: Deferred
@@ -112,16 +110,16 @@ export function compareOrder(list: Outgoing, line: DueLine, order: SentOrder): R
   // nobody knows who gets an officer's file, but another district's may go to another payer
   const holder = order.dispatch.penyalur_id
   const isSamePayer =
-    penyalur_id !== null && holder !== null && !list.payer?.shares.has(holder)
+    penyalur_id !== null && holder !== null
       ? penyalur_id === holder
       : order.kode_desa.startsWith(list.wilayah)
   return isSamePayer ? 'copy' : 'anotherPayer'
 }
 
-/** A file that reached no payer, or only a silent partner, takes no place from a paying partner, nor from the head. */
+/** A file that reached no payer takes no place from a paying partner, nor from the head. */
 async function findTakenOver(
   act: Act,
-  { dispatch, payer }: Outgoing,
+  { dispatch }: Outgoing,
   orders: Iterable<SentOrder>,
 ): Promise<(repeat: Repeat) => boolean> {
   if (dispatch.penyalur_id === null) {
@@ -129,8 +127,6 @@ async function findTakenOver(
     return ({ order }) => waiting.has(order)
   }
   const others = [...orders].filter((order) => order.dispatch.penyalur_id !== dispatch.penyalur_id)
-  const waiting = new Set(payer?.isDoubted ? [] : await findWaiting(act, others, (payers) => payers))
-  const yields = ({ dispatch: { penyalur_id } }: SentOrder): boolean =>
-    penyalur_id === null || (payer?.isDoubted === false && payer.silent.has(penyalur_id))
-  return ({ order, kind }) => waiting.has(order) || (kind === 'copy' && yields(order))
+  const waiting = new Set(await findWaiting(act, others, (payers) => payers))
+  return ({ order, kind }) => waiting.has(order) || (kind === 'copy' && order.dispatch.penyalur_id === null)
 }

@@ -127,7 +127,8 @@ for (const [way, isAlone] of [
     await begin('2026-12')
     await part()
     assert.doesNotMatch(await readQuestions(), PARTING)
-    assert.deepEqual([await read('semua'), await read('dilindungi')], [[], ['Dewi 200000']])
+    // the bank had her row, so it ends
+    assert.deepEqual([await read('semua'), await read('dilindungi')], [['Dewi'], ['Dewi 200000']])
     await confirmChanges(regency)
     assert.deepEqual([await read('semua'), await read('dilindungi')], [[], ['Dewi']])
 
@@ -259,6 +260,6 @@ test('where he has become the payee, she is paid from the first month without an
   for (const question of [MONEY, PARTING]) assert.match(await readQuestions(), question)
   await begin('2026-12')
   assert.deepEqual(await read('perubahan', 'perubahan'), ['Eko berakhir'])
-  assert.deepEqual([await read('semua'), await read('dilindungi')], [[], ['Dewi 200000']])
+  assert.deepEqual([await read('semua'), await read('dilindungi')], [['Eko'], ['Dewi 200000']])
   assert.deepEqual(await read('dilindungi', 'cara_terima'), ['Dewi sendiri'])
 })

@@ -1,13 +1,12 @@
 import { sql } from 'kysely'
 import { lockOrders } from '../../../core/kepesertaan/perintah/order-store.ts'
-import { awaitsPayer, findPayers, type Payer } from '../../../core/kepesertaan/perintah/payers.ts'
+import { findPayerPermits, type PayerPermit } from '../../../core/kepesertaan/perintah/payer-permits.ts'
+import { awaitsPayer, type Payer } from '../../../core/kepesertaan/perintah/payers.ts'
 import type { Act } from '../../../platform/audit/act.ts'
 import { findPayingReceiver } from '../perintah/paying-receiver.ts'
 import { requireNotWithdrawn } from '../list/download-store.ts'
 
 type Download = Record<'berkas_id' | 'isi_daftar' | 'program' | 'kode_kabkota', string>
-
-type Fate = 'free' | 'copy' | 'sent'
 
 /** An arrear's exit is its order, once it names a download. */
 export interface ArrearOrder {
@@ -22,8 +21,7 @@ export interface ArrearOrder {
 
 /**
  * Gives these arrears to a download before any of them leaves. Returns the orders of those that another has.
- * As on a month's list, a paying partner takes over what only an officer's file or a silent partner has
- * carried. A partner that is in doubt itself reads the latter once, as a copy.
+ * As on a month's list, a paying partner takes over what only an officer's file has carried.
  */
 export async function orderArrears(
   act: Act,
@@ -42,27 +40,22 @@ export async function orderArrears(
   const receiver = rows.some((one) => one.berkas_id !== null)
     ? await findPayingReceiver(act, download)
     : undefined
-  const payers = receiver ? await findPayers(act, download) : []
-  const fates = Map.groupBy(rows, (row) => judgeArrearOrder(row, receiver, payers))
-  const idsOf = (fate: Fate): string[] => (fates.get(fate) ?? []).map(({ susulan_id }) => susulan_id)
-  const fresh = idsOf('free')
+  const permits = receiver ? await findPayerPermits(act, kode_kabkota) : []
+  const free = new Set(rows.flatMap((row) => (isFree(row, receiver, permits) ? row.susulan_id : [])))
   await sql`update susulan_keluar set berkas_id = ${berkas_id}, lewat = ${isi_daftar},
       salinan_mitra = case when berkas_id is not null then salinan_mitra end
-    where kode_kabkota = ${kode_kabkota} and susulan_id = any (${fresh}::uuid[])`.execute(act.tx)
-  if (receiver && fates.has('copy'))
-    await sql`update susulan_keluar set salinan_mitra = array_append(salinan_mitra, ${receiver.mitra_id}::uuid)
-      where kode_kabkota = ${kode_kabkota} and susulan_id = any (${idsOf('copy')}::uuid[])`.execute(act.tx)
-  return new Map((fates.get('sent') ?? []).map((row) => [row.susulan_id, row]))
+    where kode_kabkota = ${kode_kabkota} and susulan_id = any (${[...free]}::uuid[])`.execute(act.tx)
+  return new Map(rows.filter((row) => !free.has(row.susulan_id)).map((row) => [row.susulan_id, row]))
 }
 
 /** What a release without orders has sent stays where it is: that release told every later reader not to pay it. */
-function judgeArrearOrder(order: ArrearOrder, receiver: Payer | undefined, payers: readonly Payer[]): Fate {
+function isFree(order: ArrearOrder, receiver: Payer | undefined, permits: readonly PayerPermit[]): boolean {
   const { berkas_id, lewat, kode_desa, pengambil_id, waktu, salinan_mitra } = order
-  if (berkas_id === null) return 'free'
-  if (!receiver || pengambil_id === null || salinan_mitra?.includes(receiver.mitra_id)) return 'sent'
-  if (receiver.silent.has(pengambil_id)) return receiver.isDoubted ? 'copy' : 'free'
-  const penyalur_id = payers.some(({ mitra_id }) => mitra_id === pengambil_id) ? pengambil_id : null
+  if (berkas_id === null) return true
+  if (!receiver || pengambil_id === null || salinan_mitra?.includes(receiver.mitra_id)) return false
+  // a payer keeps what it has fetched, also after its permission has ended
+  const taker = permits.find(({ mitra_id }) => mitra_id === pengambil_id)
+  const penyalur_id = taker && (taker.hasDeclared || !taker.onlyReads) ? pengambil_id : null
   const dispatch = { penyalur_id, waktu, dilindungi: lewat !== 'susulan' }
-  // an officer's file keeps nothing from a partner, also from one in doubt
-  return awaitsPayer({ kode_desa, dispatch }, [{ ...receiver, isDoubted: false }]) ? 'free' : 'sent'
+  return awaitsPayer({ kode_desa, dispatch }, [receiver])
 }

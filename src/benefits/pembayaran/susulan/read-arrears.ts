@@ -57,14 +57,11 @@ export async function* readArrears(
   }
 }
 
-/** A payer fetches each list once. So it also gets what has come onto an earlier one since, and no download has had, or only a silent partner's. */
+/** A payer fetches each list once. So it also gets what has come onto an earlier one since, and no download has had. */
 async function leftOverSql(act: Act, taken: Taken): Promise<RawBuilder<unknown>> {
-  const payer = await findPayingReceiver(act, taken)
-  if (!payer) return sql`false`
+  if (!(await findPayingReceiver(act, taken))) return sql`false`
   const files = sql`select berkas_id from penerima_berkas where kode_kabkota = ${taken.kode_kabkota} and program = ${taken.program}`
-  return sql`k.periode < ${taken.periode} and (k.berkas_id is null or k.berkas_id = any (array(${files} and periode = ${taken.periode}))
-    or array_position(k.salinan_mitra, ${payer.mitra_id}::uuid) is null and k.berkas_id = any (array(${files}
-      and diperintahkan and pengambil_id = any (${[...payer.silent]}::uuid[]) and waktu >= ${payer.admitted})))`
+  return sql`k.periode < ${taken.periode} and (k.berkas_id is null or k.berkas_id = any (array(${files} and periode = ${taken.periode})))`
 }
 
 /** Who is cut off may hide by now, so no file names her. The list then has to be taken again. */

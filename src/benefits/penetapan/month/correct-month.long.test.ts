@@ -100,7 +100,7 @@ async function readRows(periode: string, isi_daftar: ListAsk['isi_daftar']) {
   const ask = { program: 'BPNT', periode, wilayah: '3201', isi_daftar }
   const mark = openMark(regency.setara.keystore, regency.petugas.ratna)
   const run: RunAct = (fn) => act(regency, 'ratna', fn)
-  const reading = { mark, split: BY_SEALING, order: async () => new Map() }
+  const reading = { mark, split: BY_SEALING, removals: [], order: async () => new Map() }
   const rows: Recipient[] = []
   for await (const some of readRecipients(run, ask, await run((a) => findWritten(a, ask)), reading))
     rows.push(...some)

@@ -2154,6 +2154,7 @@ export const COLUMNS = {
     dilindungi: 'uuid[]',
     urutan: 'integer',
     tertunda: 'uuid[]',
+    mengakhiri: 'boolean',
   },
   penetapan: {
     penetapan_id: 'uuid',

@@ -214,7 +214,7 @@ test('a partner’s orders move or end only on its word, and never one that is r
   ]
   const [bankId, posId, readerId] = await select('select mitra_id from mitra order by kode')
   await onDay(20)
-  await createMitra(regency, { mitra_id: readerId, kode_mitra: 'riset' }, true)
+  await createMitra(regency, { mitra_id: readerId, kode_mitra: 'riset', membayar: undefined }, true)
   assert.deepEqual(await select('select membayar from mitra_izin order by waktu desc limit 1'), ['tidak'])
   await reader()
   await onDay(21)

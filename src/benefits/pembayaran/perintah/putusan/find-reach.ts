@@ -171,7 +171,7 @@ async function findCopies(
     if (end < dispatch.waktu.getTime()) return false
     const isInside = kode_desa.startsWith(other.wilayah)
     const payer = payers.find(({ mitra_id }) => mitra_id === other.mitra_id)
-    if (dispatch.penyalur_id === null || !payer || payer.shares.has(dispatch.penyalur_id)) return isInside
+    if (dispatch.penyalur_id === null || !payer) return isInside
     // on a later list the place may stand in another of this payer's villages
     return other.mitra_id === dispatch.penyalur_id && (isInside || other.periode !== dispatch.daftar)
   }

@@ -1,0 +1,87 @@
+import { sql } from 'kysely'
+import { listPeriod, MONTHS_IN } from '../../../core/aturan/owed-months.ts'
+import { worthOf } from '../../../core/kepesertaan/hak/arrears.ts'
+import type { OrderPeriod } from '../../../core/kepesertaan/perintah/order-store.ts'
+import { addPeriode } from '../../../core/periode/wib.ts'
+import type { Act } from '../../../platform/audit/act.ts'
+import { withPlan } from '../../../platform/db/plans.ts'
+import { uuidArray } from '../../../platform/db/statements/by-ids.ts'
+import { sumBy } from '../../../platform/lib/sum.ts'
+import type { ListedLine, Overrides } from '../payees/recipients.ts'
+import { findPlacesOfLines, periodOfList } from '../perintah/find-sent.ts'
+import type { DueLine, Outgoing, Repeat } from '../perintah/place-orders.ts'
+import { findBalances } from '../susulan/balance.ts'
+import type { Claim } from '../susulan/claims.ts'
+import { partOf, type Settled, settle } from '../susulan/settle.ts'
+
+/**
+ * Takes what was reported as paid before a line's order off its row. The order stays whole, so that nothing else sends the
+ * period. Later reports answer the order, and change no copy.
+ */
+export async function markReportedLines(
+  act: Act,
+  list: Outgoing,
+  lines: readonly ListedLine[],
+  repeats: ReadonlyMap<DueLine, Repeat>,
+  overrides: Overrides,
+): Promise<void> {
+  const period = periodOfList(list)
+  const orderedAt = (line: ListedLine): number =>
+    repeats.get(line)?.order.dispatch.waktu.getTime() ?? Infinity
+  const own = lines.filter((line) => (repeats.get(line)?.kind ?? 'copy') === 'copy')
+  const paidAt = await findFirstPaid(act, period, own)
+  const early = own.filter((line) => paidAt(line) < orderedAt(line))
+  if (early.length === 0) return
+  const months = listPeriod(period.program, period.periode)
+  const asked = { ...period, ids: early.map(({ id }) => id), months, arrearsOf: months }
+  const balances = await withPlan(act, 'byKeys', () => findBalances(act, asked))
+  const places = Map.groupBy(
+    balances.flatMap(({ claims }) => claims),
+    ({ tempat_id }) => tempat_id,
+  )
+  const placeOf = await findPlacesOfLines(act, list, early)
+  for (const line of early) {
+    const claims = places.get(placeOf(line))
+    if (!claims) continue
+    // a month whose report was denied is no line any more, and goes out as an arrear
+    const settled = claims.filter(({ isLine }) => isLine).map((one) => settleBefore(one, orderedAt(line)))
+    const rest = sumBy(settled, ({ outstanding }) => outstanding ?? Infinity)
+    const order = repeats.get(line)?.order
+    if (rest >= ((order && worthOf(act, order)) ?? line.rupiah ?? Infinity)) continue
+    const isPaid = rest === 0 && settled.some(({ paid, returned }) => paid > returned)
+    overrides.set(line, {
+      ...overrides.get(line),
+      ...(months.length === 1 ? { jumlah: rest } : { jumlah_tahap: rest }),
+      ...(isPaid && { cara_terima: 'sudah_dibayar' }),
+      isNews: true,
+    })
+  }
+}
+
+function settleBefore(claim: Claim, time: number): Settled {
+  const shares = claim.shares.filter(({ waktu }) => waktu.getTime() < time)
+  // where none of them was this claim's, an arrear has taken them
+  if (shares.length === claim.shares.length || claim.paid === 0) return claim
+  return settle(
+    claim,
+    shares.map(({ of, periode, jumlah }) => partOf(of, periode, jumlah)),
+  )
+}
+
+/** Returns a function that gives when a payment of a line's period was first reported, or else Infinity. */
+export async function findFirstPaid(
+  { tx }: Act,
+  { kode_kabkota, program, periode }: OrderPeriod,
+  lines: readonly ListedLine[],
+): Promise<(line: ListedLine) => number> {
+  const ids = uuidArray(new Set(lines.flatMap(({ id, individu_id }) => [id, individu_id])))
+  const { rows } = await sql<{ id: string; waktu: Date }>`
+    select coalesce(individu_id, keluarga_id) as id, min(waktu) as waktu from pembayaran
+    where kode_kabkota = ${kode_kabkota} and program = ${program} and keadaan = 'dibayar'
+      and (keluarga_id = any (${ids}) or individu_id = any (${ids}))
+      and (periode = any (${listPeriod(program, periode)}::text[])
+        or jumlah_bulan > 1 and periode between ${addPeriode(periode, 1 - MONTHS_IN.tahun)} and ${periode})
+    group by 1`.execute(tx)
+  const times = new Map(rows.map(({ id, waktu }) => [id, waktu.getTime()]))
+  return ({ id, individu_id }) => Math.min(times.get(id) ?? Infinity, times.get(individu_id) ?? Infinity)
+}
