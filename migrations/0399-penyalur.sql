@@ -4,3 +4,6 @@ create policy dijawab on mitra_izin as restrictive for insert
 
 -- The download ended its receiver's rows of sealed payees. False: an earlier release's list of changes left them standing.
 alter table penerima_unduhan add column mengakhiri boolean not null default false;
+
+-- Payments of the order's period had been reported up to this time when it was made. Its rows ask only for the rest.
+alter table perintah add column dilaporkan timestamptz;

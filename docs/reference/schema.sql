@@ -7636,6 +7636,7 @@ create table perintah (
   kode_desa text not null,
   kode_kabkota text not null,
   rekening_id uuid,
+  dilaporkan timestamptz,
   primary key (kode_kabkota, program, periode, tempat_id, batal),
   constraint perintah_batal check (((batal = 0) or (batal > serah))),
   check (program ~ '^[A-Z][A-Z0-9_]{1,23}$')

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { parse } from 'csv-parse/sync'
 import { NEIGHBOURS } from '../../src/platform/db/protection.ts'
+import { confirmChanges } from '../support/aid/catatan-bantuan.ts'
 import { NOVEMBER } from '../support/aid/kelayakan.ts'
 import { playMonth } from '../support/aid/ministry.ts'
 import { createMitra, IZIN } from '../support/aid/mitra.ts'
@@ -96,8 +97,12 @@ test('a bank reads the same removal of a sealed payee as of a mover, and only if
     }
     const [had] = await read('bank', '2026-11', 'semua')
     await (register === twins.real ? seal(register, NEIGHBOUR) : moveAway(register, NEIGHBOUR))
+    await confirmChanges(register)
     await playMonth(register, { ...NOVEMBER, periode: '2026-12', benih: 'padi 2026-12' })
-    const rows = [...(await read('bank', '2026-12', 'perubahan')), ...(await read('bank', '2026-12', 'semua'))]
+    const rows = [
+      ...(await read('bank', '2026-12', 'perubahan')),
+      ...(await read('bank', '2026-12', 'semua')),
+    ]
     return {
       rows: rows.map((row): Record<string, unknown> => ({ ...row, acuan: row['acuan'] === had?.['acuan'] })),
       elsewhere: await read('pos', '2026-12', 'perubahan'),

@@ -134,7 +134,8 @@ for (const isAlone of [false, true])
     })
 
     await t.test('December is hers, from the head or the bank, and he waits in both', async () => {
-      assert.deepEqual(await both((home) => home.list('2026-12')), [[], [hers('2026-12')]])
+      const ended = `${MOTHER.nama_lengkap} 2026-12 `
+      assert.deepEqual(await both((home) => home.list('2026-12')), [[ended], [hers('2026-12')]])
       assert.deepEqual(await both((home) => home.take('dilindungi', '2026-12')), [[hers('2026-12')], []])
       await both((home) => home.reportDecember(MOTHER, '2026-12-29'))
       const told = await compare()

@@ -393,8 +393,9 @@ test('“why not me”: contested from the case page until a day that it names; 
   assert.deepEqual(lines, [{ dapat: true }])
   const [head = [], ...changes] = csvRows((await take('agus', 'csv', '2026-12', 'perubahan')).file)
   assert.deepEqual(
-    changes.map((row) => [row[head.indexOf('nama_lengkap')], row[head.indexOf('perubahan')]]),
-    [['Mama Yohana', 'baru']],
+    changes.map((row) => `${row[head.indexOf('nama_lengkap')]} ${row[head.indexOf('perubahan')]}`).toSorted(),
+    // two were reported as paid before November's list, which had 0 for them
+    ['Bu Sariyem berubah', 'Mama Yohana baru', 'Pak Made berubah'],
   )
   const [, ...arrears] = csvRows((await take('agus', 'csv', '2026-12', 'susulan')).file)
   assert.deepEqual(

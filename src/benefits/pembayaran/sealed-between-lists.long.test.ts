@@ -164,11 +164,7 @@ for (const [way, isAlone] of [
     assert.match(noteOf(upgraded, 'Citra'), /^PERIKSA DAHULU. Mungkin ada di daftar untuk bank/)
 
     await nextMonth()
-    assert.deepEqual(
-      listChanges(await read('perubahan')),
-      ['Citra berakhir'],
-      'no bank had Bunga',
-    )
+    assert.deepEqual(listChanges(await read('perubahan')), ['Citra berakhir'], 'no bank had Bunga')
     assert.deepEqual(toPay(await read('dilindungi')), ['Bunga', 'Citra'])
   })
 

@@ -11,7 +11,7 @@ import type { Part } from './split-list.ts'
 import { findCountedSplits } from '../recorded/counted-splits.ts'
 import { findVoidHolders, findWrittenOffLines } from './void-lines.ts'
 import { markDecidedLines, priceDecidedLines } from './decided-lines.ts'
-import { markReportedLines } from './reported-lines.ts'
+import { dateReportedLines, markReportedLines } from './reported-lines.ts'
 
 /** Orders a batch of lines before any of them leaves, and returns what differs for those that were ordered before. */
 type HandOver = (act: Act, lines: readonly ListedLine[]) => Promise<Overrides>
@@ -44,6 +44,7 @@ export async function beginHandOver(opening: Act, part: Part, { withheld }: Spli
     await requireNotWithdrawn(act, part)
     const emptied = lines.filter((line) => counted?.has(line.keluarga_id) && !decided.has(line))
     for (const line of emptied) line.rupiah = 0
+    await dateReportedLines(act, list, lines)
     const repeats = await placeOrders(act, list, lines)
     const overrides = held
       ? await markForHead(act, { ...list, held }, lines, repeats)
@@ -51,9 +52,12 @@ export async function beginHandOver(opening: Act, part: Part, { withheld }: Spli
     for (const line of emptied) overrides.set(line, { ...overrides.get(line), jumlah_tahap: 0 })
     markDecidedLines(act, list, decided, repeats, overrides)
     await markReportedLines(act, list, lines, repeats, overrides)
-    if (part.isi_daftar === 'perubahan' && part.periode_lalu !== null)
-      for (const line of [...changed, ...(await findRevived(act, list, part.periode_lalu, lines))])
+    if (part.isi_daftar === 'perubahan' && part.periode_lalu !== null) {
+      const revived = await findRevived(act, list, part.periode_lalu, lines)
+      const owedAgain = await findWrittenOffLines(act, { ...part, periode: part.periode_lalu }, lines)
+      for (const line of [...changed, ...revived, ...owedAgain])
         overrides.set(line, { ...overrides.get(line), isNews: true })
+    }
     for (const line of unowed) overrides.set(line, { ...priceNothing(list), isNews: true })
     return markDeferred(list, lines, overrides)
   }

@@ -1,3 +1,4 @@
+import { worthOf } from '../../../core/kepesertaan/hak/arrears.ts'
 import { openAmounts } from '../../../core/kepesertaan/hak/sealed-amount.ts'
 import { findSentOrders, originOf, type SentOrder } from '../../../core/kepesertaan/perintah/order-store.ts'
 import { formatTanggal } from '../../../core/periode/calendar.ts'
@@ -10,7 +11,6 @@ import type { ListedLine, Overrides } from '../payees/recipients.ts'
 import { findPlacesOfLines, periodOfList } from '../perintah/find-sent.ts'
 import { compareOrder, type DueLine, type Outgoing, type Repeat } from '../perintah/place-orders.ts'
 import type { Download } from './download-store.ts'
-import { findFirstPaid } from './reported-lines.ts'
 import { sql } from 'kysely'
 import { findCorrections, sumDeductions } from '../../../core/kepesertaan/hak/corrections.ts'
 
@@ -49,7 +49,7 @@ export function markDeferred(list: Outgoing, lines: readonly ListedLine[], overr
   return overrides
 }
 
-/** The lines for which this receiver read less than their amount in the period before, or that a correction sets apart from it. If it takes only changes, it would go on paying that. */
+/** The lines for which this receiver read another amount in the period before, or that a correction sets apart from it. If it takes only changes, it would go on paying that. */
 export async function findRevived(
   act: Act,
   list: Outgoing,
@@ -68,13 +68,12 @@ export async function findRevived(
   const corrected = new Set(
     corrections.filter((own) => sumDeductions(act, own) !== 0).map((own) => own[0]?.tempat_id),
   )
-  const paidAt = await findFirstPaid(act, before, lines)
   return lines.filter((line) => {
     if (corrected.has(placeOf(line))) return true
     const order = orders.get(placeOf(line))
-    if (order && paidAt(line) < order.dispatch.waktu.getTime()) return true
-    // the only known amount of recorded components is a split's 0
-    if (order?.nilai_enc && line.rupiah === null) return true
+    if (order?.dilaporkan) return true
+    // a rate that changes within a period changes the amount only with the next
+    if (order?.nilai_enc && worthOf(act, order) !== line.rupiah) return true
     return order !== undefined && compareOrder(list, line, order) !== 'copy'
   })
 }

@@ -1,7 +1,6 @@
 import { sql } from 'kysely'
 import { listPeriod, MONTHS_IN } from '../../../core/aturan/owed-months.ts'
 import { worthOf } from '../../../core/kepesertaan/hak/arrears.ts'
-import type { OrderPeriod } from '../../../core/kepesertaan/perintah/order-store.ts'
 import { addPeriode } from '../../../core/periode/wib.ts'
 import type { Act } from '../../../platform/audit/act.ts'
 import { withPlan } from '../../../platform/db/plans.ts'
@@ -26,11 +25,9 @@ export async function markReportedLines(
   overrides: Overrides,
 ): Promise<void> {
   const period = periodOfList(list)
-  const orderedAt = (line: ListedLine): number =>
-    repeats.get(line)?.order.dispatch.waktu.getTime() ?? Infinity
-  const own = lines.filter((line) => (repeats.get(line)?.kind ?? 'copy') === 'copy')
-  const paidAt = await findFirstPaid(act, period, own)
-  const early = own.filter((line) => paidAt(line) < orderedAt(line))
+  const reportedAt = (line: ListedLine): number =>
+    (repeats.get(line)?.order ?? line).dilaporkan?.getTime() ?? 0
+  const early = lines.filter((line) => reportedAt(line) > 0 && (repeats.get(line)?.kind ?? 'copy') === 'copy')
   if (early.length === 0) return
   const months = listPeriod(period.program, period.periode)
   const asked = { ...period, ids: early.map(({ id }) => id), months, arrearsOf: months }
@@ -44,7 +41,7 @@ export async function markReportedLines(
     const claims = places.get(placeOf(line))
     if (!claims) continue
     // a month whose report was denied is no line any more, and goes out as an arrear
-    const settled = claims.filter(({ isLine }) => isLine).map((one) => settleBefore(one, orderedAt(line)))
+    const settled = claims.filter(({ isLine }) => isLine).map((one) => settleUntil(one, reportedAt(line)))
     const rest = sumBy(settled, ({ outstanding }) => outstanding ?? Infinity)
     const order = repeats.get(line)?.order
     if (rest >= ((order && worthOf(act, order)) ?? line.rupiah ?? Infinity)) continue
@@ -58,9 +55,9 @@ export async function markReportedLines(
   }
 }
 
-function settleBefore(claim: Claim, time: number): Settled {
-  const shares = claim.shares.filter(({ waktu }) => waktu.getTime() < time)
-  // where none of them was this claim's, an arrear has taken them
+function settleUntil(claim: Claim, time: number): Settled {
+  const shares = claim.shares.filter(({ waktu }) => waktu.getTime() <= time)
+  // a claim that has no payment has left them all to an arrear
   if (shares.length === claim.shares.length || claim.paid === 0) return claim
   return settle(
     claim,
@@ -68,20 +65,24 @@ function settleBefore(claim: Claim, time: number): Settled {
   )
 }
 
-/** Returns a function that gives when a payment of a line's period was first reported, or else Infinity. */
-export async function findFirstPaid(
+/** Before they are ordered, notes on each line when a payment of its period was last reported. */
+export async function dateReportedLines(
   { tx }: Act,
-  { kode_kabkota, program, periode }: OrderPeriod,
+  list: Outgoing,
   lines: readonly ListedLine[],
-): Promise<(line: ListedLine) => number> {
+): Promise<void> {
+  const { kode_kabkota, program, periode } = periodOfList(list)
   const ids = uuidArray(new Set(lines.flatMap(({ id, individu_id }) => [id, individu_id])))
   const { rows } = await sql<{ id: string; waktu: Date }>`
-    select coalesce(individu_id, keluarga_id) as id, min(waktu) as waktu from pembayaran
+    select coalesce(individu_id, keluarga_id) as id, max(waktu) as waktu from pembayaran
     where kode_kabkota = ${kode_kabkota} and program = ${program} and keadaan = 'dibayar'
       and (keluarga_id = any (${ids}) or individu_id = any (${ids}))
       and (periode = any (${listPeriod(program, periode)}::text[])
         or jumlah_bulan > 1 and periode between ${addPeriode(periode, 1 - MONTHS_IN.tahun)} and ${periode})
     group by 1`.execute(tx)
   const times = new Map(rows.map(({ id, waktu }) => [id, waktu.getTime()]))
-  return ({ id, individu_id }) => Math.min(times.get(id) ?? Infinity, times.get(individu_id) ?? Infinity)
+  for (const line of lines) {
+    const last = Math.max(times.get(line.id) ?? 0, times.get(line.individu_id) ?? 0)
+    if (last > 0) line.dilaporkan = new Date(last)
+  }
 }

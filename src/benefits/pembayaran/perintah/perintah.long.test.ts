@@ -52,8 +52,8 @@ async function createOffice(t: TestContext) {
     download,
     take: async (periode: string, more: object = {}) => rowsOf(await download(periode, more)),
     decide: (periode: string) => playMonth(regency, { ...NOVEMBER, periode, benih: `padi ${periode}` }),
-    async add(nama: string, tanggal_lahir = '1950-03-15') {
-      const family = await createFamily(regency, nama, DESA, { head: { tanggal_lahir } })
+    async add(nama: string, tanggal_lahir = '1950-03-15', facts: object = {}) {
+      const family = await createFamily(regency, nama, DESA, { head: { tanggal_lahir, ...facts } })
       await listCitizen(regency, family.individu_id, '2026-10')
       await testDb.owner.query(
         `insert into desil (keluarga_id, sumber, versi, tanggal, desil, kode_kabkota) values ($1, 'DTSEN', '1', '2026-10-01', 1, '3201')`,
@@ -344,4 +344,17 @@ test('what was reported as paid before its list went out is not paid again, and 
   assert.deepEqual(await bank('2027-03', 'susulan'), [])
   await decide('2027-04')
   assert.deepEqual(amountsOf(await bank('2027-04', 'perubahan')), ['Ani 600000', 'Bibah 600000'])
+})
+
+test('a rate that rose within a quarter reaches a bank that takes only changes with the next', async (t) => {
+  const { add, admit, decide, inFebruary } = await createOffice(t)
+  const disabled = { disabilitas: ['melihat'], disabilitas_berat: true }
+  const [bride, groom] = [await add('Bibah'), await add('Bakri', '1980-03-15', disabled)]
+  const bank = await admit('bank', '3201')
+  await decide('2027-01')
+  await bank('2027-01')
+  await inFebruary('recordPerkawinan', bride, { nomor_pasangan: groom.nik, tinggal: 'keluarga_pasangan' })
+  for (const periode of ['2027-02', '2027-03', '2027-04']) await decide(periode)
+  assert.deepEqual(amountsOf(await bank('2027-02', 'perubahan')), ['Bakri 600000'])
+  assert.deepEqual(amountsOf(await bank('2027-04', 'perubahan')), ['Bakri 1200000'])
 })

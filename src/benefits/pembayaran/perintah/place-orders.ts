@@ -32,6 +32,7 @@ export interface Outgoing extends OrderPeriod {
 /** A line to be paid. `rupiah`: for its whole period, if that is known here. */
 export interface DueLine extends Omit<Terms, 'nilai_enc'> {
   rupiah: number | null
+  dilaporkan?: Date | null
 }
 
 /** A line whose place had an order already. */
@@ -81,10 +82,10 @@ export async function placeOrders(
       hold(list, line)
       continue
     }
-    const { keluarga_id, individu_id, kode_desa, rupiah } = line
+    const { keluarga_id, individu_id, kode_desa, rupiah, dilaporkan = null } = line
     const nilai_enc =
       rupiah === null ? null : sealAmount(act, { keluarga_id, individu_id, ...period }, rupiah)
-    made.push({ tempat_id, keluarga_id, individu_id, kode_desa, nilai_enc })
+    made.push({ tempat_id, keluarga_id, individu_id, kode_desa, nilai_enc, dilaporkan })
     if (order) replaced.push(order)
   }
   const isHere = ({ kode_kabkota }: SentOrder): boolean => kode_kabkota === list.kode_kabkota

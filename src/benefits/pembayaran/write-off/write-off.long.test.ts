@@ -307,6 +307,16 @@ test('what is written off before its order reads Rp0, and a death ends no month 
   assert.deepEqual(listAmounts(await take()), ['Menolak 200000'])
 })
 
+test('a bank that takes only changes reads the amount again in the month after a write-off', async (t) => {
+  const { add, decide, take, answer } = await createDesk(t, 'BPNT', false)
+  const refusing = await add('Menolak')
+  await decide(MONTH)
+  await answer(refusing, 'gugur')
+  assert.deepEqual(listAmounts(await take()), ['Menolak 0'])
+  await decide('2027-01')
+  assert.deepEqual(listAmounts(await take('perubahan')), ['Menolak 200000'])
+})
+
 test('a village can’t tell a dead man’s sealed wife from one who has moved', async (t) => {
   const { regency, add, post, move, sumUp } = await createDesk(t, 'BPNT', true)
   const [karto, parto] = [

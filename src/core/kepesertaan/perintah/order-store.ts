@@ -20,6 +20,8 @@ export interface OrderTerms extends Terms {
   tempat_id: string
   /** Of a local programme's transfer: the `nama_id` of the decree's row that has its account. */
   rekening_id?: string | null
+  /** When the last payment of its period was reported, if that was before the order. */
+  dilaporkan?: Date | null
 }
 
 /** A row of `perintah`. */
@@ -147,13 +149,22 @@ export async function changeOrders(
     where ${isOwn} and batal = 0 and tempat_id = any (${uuidArray(ended)}) returning *`
   const gone = ended.length > 0 ? (await ending.execute(act.tx)).rows : []
   const orders = made.map(
-    ({ tempat_id, keluarga_id, individu_id, nilai_enc, kode_desa, rekening_id = null }) => ({
+    ({
+      tempat_id,
+      keluarga_id,
+      individu_id,
+      nilai_enc,
+      kode_desa,
+      rekening_id = null,
+      dilaporkan = null,
+    }) => ({
       tempat_id,
       keluarga_id,
       individu_id,
       nilai_enc,
       kode_desa,
       rekening_id,
+      dilaporkan,
       serah: nomor,
       ...period,
     }),

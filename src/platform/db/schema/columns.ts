@@ -2504,6 +2504,7 @@ export const COLUMNS = {
     kode_desa: 'text',
     kode_kabkota: 'text',
     rekening_id: 'uuid',
+    dilaporkan: 'timestamp with time zone',
   },
   perintah_putusan: {
     putusan_id: 'uuid',
