@@ -6,9 +6,11 @@ import { confirmChanges } from '../support/aid/catatan-bantuan.ts'
 import { NOVEMBER } from '../support/aid/kelayakan.ts'
 import { playMonth } from '../support/aid/ministry.ts'
 import { createMitra, IZIN } from '../support/aid/mitra.ts'
+import { appointElsewhere } from '../support/regency.ts'
+import { rank } from '../support/twin/history.ts'
 import { askAs } from '../support/twin/orders.ts'
 import { DOORS, sendAll } from '../support/twin/acts.ts'
-import { MOTHER, moveAway, NEIGHBOUR, seal } from '../support/twin/people.ts'
+import { enterFamily, MOTHER, moveAway, NEIGHBOUR, seal } from '../support/twin/people.ts'
 import { usePhone } from '../support/twin/phone.ts'
 import { askBySms, fillForms, listPosts, pathsOf, postAll } from '../support/twin/posts.ts'
 import { findIds, listRoutes, namesIn, type Params, readAll, VALUES } from '../support/twin/reads.ts'
@@ -84,8 +86,18 @@ test('the verifiers still hear that the NIK of somebody who has moved is used ag
   assertSame()
 })
 
-test('a bank reads the same removal of a sealed payee as of a mover, and only if it had her', async () => {
-  const [sealed, moved] = await twins.both(async (register) => {
+test('a bank reads the same removal of a sealed payee as of a mover, and only if it had her', async (t) => {
+  const listed = await Twins.open({
+    async live(register) {
+      await enterFamily(register, [NEIGHBOUR])
+      await rank(register, [NEIGHBOUR])
+      await appointElsewhere(register, 'tarno', '3301')
+      await playMonth(register, NOVEMBER)
+      return []
+    },
+  })
+  t.after(() => listed.both((register) => register.close()))
+  const [sealed, moved] = await listed.both(async (register) => {
     const kolom_mitra = [...IZIN.kolom_mitra, 'no_kk', 'alamat']
     for (const kode_mitra of ['bank', 'pos'])
       register.tokens.set(kode_mitra, await createMitra(register, { kode_mitra, kolom_mitra }))
@@ -96,7 +108,8 @@ test('a bank reads the same removal of a sealed payee as of a mover, and only if
       return rows.filter((row) => row['nama_lengkap'] === NEIGHBOUR.nama_lengkap)
     }
     const [had] = await read('bank', '2026-11', 'semua')
-    await (register === twins.real ? seal(register, NEIGHBOUR) : moveAway(register, NEIGHBOUR))
+    await register.testDb.setJam('2026-12-02T09:00:00+07:00')
+    await (register === listed.real ? seal(register, NEIGHBOUR) : moveAway(register, NEIGHBOUR))
     await confirmChanges(register)
     await playMonth(register, { ...NOVEMBER, periode: '2026-12', benih: 'padi 2026-12' })
     const rows = [

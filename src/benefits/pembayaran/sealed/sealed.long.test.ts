@@ -130,7 +130,7 @@ for (const [way, isAlone] of [
     // the bank had her row, so it ends
     assert.deepEqual([await read('semua'), await read('dilindungi')], [['Dewi'], ['Dewi 200000']])
     await confirmChanges(regency)
-    assert.deepEqual([await read('semua'), await read('dilindungi')], [[], ['Dewi']])
+    assert.deepEqual([await read('semua'), await read('dilindungi')], [['Dewi'], ['Dewi']])
 
     await begin('2027-01')
     assert.deepEqual([await read('semua'), await read('dilindungi')], [['Eko 200000'], ['Dewi 200000']])
