@@ -270,7 +270,7 @@ test('a permission names real regions and programmes, lasts a year at most, and 
   assert.equal(await faultsOf({ cara_tanda: 'jcs' }), 'kunci_publik')
   assert.equal(
     await faultsOf({ program_mitra: ['BERAS'], kolom_mitra: ['agama'] }),
-    'program_mitra,kolom_mitra',
+    'program_mitra,kolom_mitra,membayar',
   )
 })
 
