@@ -4280,9 +4280,7 @@ create policy baca on mitra_izin for select using ((current_user <> 'setara_petu
     or (peran_sesi() = any (array['verifikator', 'kepala_opd'])));
 create policy buat on mitra_izin for insert with check ((petugas_id = petugas_sesi()) and (peran = peran_sesi())
     and baru_saja(waktu) and ((current_user = 'setara_nasional') or ((peran = 'kepala_opd')
-      and (pihak_luar = 'kementerian'))));
-create policy dijawab on mitra_izin for insert with check ((coalesce(membayar, '') = any (array['ya', 'tidak']))
-    or (not ('bantuan' = any (kolom))));
+      and (pihak_luar = 'kementerian'))) and ((membayar = any (array['ya', 'tidak'])) or ('bantuan' <> all (kolom))));
 grant select on mitra_izin to setara_nasional, setara_pekerja, setara_petugas;
 grant insert on mitra_izin to setara_nasional, setara_petugas;
 

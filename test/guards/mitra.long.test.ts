@@ -106,7 +106,7 @@ test('a new permission that shows amounts says whether its partner pays', async 
     testDb,
     () => direct(testDb, actor('joko'), [izin]),
     DENIED,
-    await policyPart(testDb, 'mitra_izin', 'dijawab', /.+/),
+    await policyPart(testDb, 'mitra_izin', 'buat', "('bantuan'::text <> ALL (kolom))"),
   )
 })
 

@@ -17,7 +17,9 @@ const HAS_ROW = sql`not s.tambahan and s.sebab in ('ditahan', 'hidup', 'dikabulk
 /** An arrear that was on no list, and whose row that release has handed out since, has left by that download. */
 export async function closeCarried(act: Act, kode_kabkota: string): Promise<void> {
   const { rows } = await sql<
-    Omit<Download, 'receiver' | 'nama' | 'urutan' | 'tertunda' | 'isWhole' | 'isExact'> & { tempat: string[] }
+    Omit<Download, 'receiver' | 'nama' | 'urutan' | 'tertunda' | 'isWhole' | 'isExact' | 'hasRemovals'> & {
+      tempat: string[]
+    }
   >`
     select b.berkas_id, b.program, b.periode, b.wilayah, b.isi_daftar, b.kode_kabkota, b.tercatat as "isRecorded", u.tempat, u.waktu
     from penerima_unduhan u join penerima_berkas b on b.berkas_id = u.berkas_id and b.kode_kabkota = u.kode_kabkota
