@@ -4,6 +4,7 @@ import { SCOPE, withScope } from '../../platform/db/scopes.ts'
 import { say } from '../../platform/lib/language.ts'
 import type { Anggaran } from '../../core/kepesertaan/anggaran.ts'
 import type { Nama, SignedLine } from '../../core/kepesertaan/keputusan.ts'
+import { JOIN_LISTED_EVENT } from '../../intake/kejadian/details.ts'
 import { isAmong, type Keluar, type Line, SHORTFALLS } from '../pembayaran/public.ts'
 
 /** Which hand-out of unplanned aid: an event's, or without one the first or a further aid of a person's month. */
@@ -45,9 +46,8 @@ export async function findEventHandOuts(
 ): Promise<Map<string, HandOutName>> {
   if (!mendadak || kode_desa) return new Map()
   const query = sql<HandOutName & { nama_id: string }>`
-    select distinct b.nama_id, o.kejadian_id, b.pembagian as pembagian_ke, k.nama from kejadian_bantuan b
-    join kejadian_orang o on o.perkara_id = b.perkara_id and o.kode_kabkota = b.kode_kabkota
-    join kejadian k on k.perkara_id = o.kejadian_id and k.kode_kabkota = o.kode_kabkota
+    select distinct b.nama_id, k.perkara_id as kejadian_id, b.pembagian as pembagian_ke, k.nama from kejadian_bantuan b
+    ${JOIN_LISTED_EVENT}
     where b.anggaran_id = ${anggaran_id} and b.kode_kabkota = ${kode_kabkota}`
   const { rows } = await withScope(act, SCOPE.decrees, () => query.execute(act.tx))
   return new Map(rows.map(({ nama_id, ...name }) => [nama_id, name]))

@@ -3,7 +3,7 @@
 // What a family was paid, and is still owed
 export { formatStatus } from './format-status.ts'
 export { findFormerRows, type FormerRow } from './former-book.ts'
-export { CODES, KEADAAN } from './keadaan.ts'
+export { KEADAAN } from './keadaan.ts'
 export { meaningOfReport, meansFailed, meansSql, meansUncollected } from './meaning/meaning.ts'
 export { type BookRow, findHeld, isHeld, listBookRows } from './list/book-rows.ts'
 export {

@@ -2,6 +2,7 @@ import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { SCOPE, withScope } from '../../platform/db/scopes.ts'
 import { findVersionsBulk } from '../penduduk/open-individu.ts'
+import { findVillageSuccessors } from '../wilayah/former-villages.ts'
 import { factsSql } from './receives.ts'
 
 /** The register has been told who receives a programme in a region. Without one, nobody is known not to receive it. */
@@ -91,11 +92,7 @@ async function findUnwitnessed(act: Act, all: readonly Candidate[], most: number
     act,
     lists.flatMap(askedOf).map(({ individu_id }) => individu_id),
   )
-  const { rows } = await sql<{
-    kode: string
-    penerus: string[]
-  }>`select kode, penerus from desa_lama`.execute(act.tx)
-  const successors = new Map(rows.map(({ kode, penerus }) => [kode, penerus]))
+  const successors = await findVillageSuccessors(act)
   return lists.filter((list) =>
     askedOf(list).every(({ individu_id, versi }) => {
       const known = versions.get(individu_id)?.filter((one) => one.versi <= versi) ?? []

@@ -269,3 +269,23 @@ function listAltered(act: Act, anggaran: Anggaran, { signed, frozen }: Decrees):
 export function rateOf(anggaran: Anggaran, rulings: readonly Ruling[], tahap: number): number {
   return rulings.findLast((one, at) => at === 0 || one.mulai_tahap <= tahap)?.nilai ?? anggaran.nilai
 }
+
+interface UnplannedGrant extends Pick<Nama, 'nama_id' | 'individu_id'> {
+  tahap: number
+  owed: number
+  granted: Date
+}
+
+/** These people's rows in the confirmed decrees of unplanned aid, oldest first. */
+export async function findUnplannedGrants(
+  { tx }: Pick<Act, 'tx'>,
+  { anggaran_id, kode_kabkota }: Anggaran,
+  individuIds: readonly string[],
+): Promise<UnplannedGrant[]> {
+  const { rows } = await sql<UnplannedGrant>`
+    select n.nama_id, n.individu_id, n.mulai_tahap as tahap, coalesce(n.nilai, s.nilai) as owed, s.disahkan as granted
+    from anggaran_nama n join anggaran_sk s on s.sk_id = n.sk_id and s.kode_kabkota = n.kode_kabkota
+    where n.kode_kabkota = ${kode_kabkota} and n.anggaran_id = ${anggaran_id} and n.berjalan and s.sah
+      and n.individu_id = any (${individuIds}::uuid[]) order by s.urutan`.execute(tx)
+  return rows
+}

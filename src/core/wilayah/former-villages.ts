@@ -14,6 +14,15 @@ export async function findVillageCodes({ tx }: Pick<Act, 'tx'>, kode_desa: strin
   return [kode_desa, ...rows.map(({ kode }) => kode)]
 }
 
+/** By abolished village, those that succeed it. */
+export async function findVillageSuccessors({ tx }: Pick<Act, 'tx'>): Promise<Map<string, string[]>> {
+  const { rows } = await sql<{
+    kode: string
+    penerus: string[]
+  }>`select kode, penerus from desa_lama`.execute(tx)
+  return new Map(rows.map(({ kode, penerus }) => [kode, penerus]))
+}
+
 /** The joins for `VILLAGE_NAME`. An inner join with `wilayah` would drop the rows of an abolished village. */
 export function joinVillage(kode_desa: RawBuilder<unknown>): RawBuilder<unknown> {
   return sql`left join wilayah w on w.kode = ${kode_desa} left join wilayah_riwayat wr on wr.kode = ${kode_desa}`

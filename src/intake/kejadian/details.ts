@@ -38,3 +38,8 @@ export function followsKejadianSql(kode_kabkota: string): RawBuilder<unknown> {
   return sql`exists (select from kejadian_orang o
     where o.kode_kabkota = ${kode_kabkota} and o.perkara_id = p.perkara_id)`
 }
+
+/** Joins the event `k` of the listing `b`, which has `perkara_id` and `kode_kabkota`. */
+export const JOIN_LISTED_EVENT: RawBuilder<unknown> = sql`
+  join kejadian_orang o on o.perkara_id = b.perkara_id and o.kode_kabkota = b.kode_kabkota
+  join kejadian k on k.perkara_id = o.kejadian_id and k.kode_kabkota = o.kode_kabkota`

@@ -1,8 +1,8 @@
-import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { addDays } from '../../../platform/lib/date.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
 import { listRounds } from '../../../core/kepesertaan/anggaran.ts'
+import { findUnplannedGrants } from '../../../core/kepesertaan/keputusan.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
 import { dueAfter } from '../../../core/work/work.ts'
 import { movesMoney } from '../susulan/settle.ts'
@@ -18,14 +18,12 @@ const DAYS_TO_HAND_OUT = 14
 
 /** Gives the places of unplanned aid their decrees' rows. As the system. */
 export async function addGrants(act: Act, { scheme }: Book, places: readonly Place[]): Promise<void> {
-  const { anggaran, kode_kabkota } = scheme
+  const { anggaran } = scheme
   if (!anggaran?.mendadak || places.length === 0) return
-  const { rows } = await sql<Grant & { individu_id: string; tahap: number }>`
-    select n.nama_id, n.individu_id, n.mulai_tahap as tahap, coalesce(n.nilai, s.nilai) as owed, s.disahkan as granted
-    from anggaran_nama n join anggaran_sk s on s.sk_id = n.sk_id and s.kode_kabkota = n.kode_kabkota
-    where n.kode_kabkota = ${kode_kabkota} and n.anggaran_id = ${anggaran.anggaran_id} and n.berjalan and s.sah
-      and n.individu_id = any (${places.map(({ holder_id }) => holder_id)}::uuid[]) order by s.urutan`.execute(
-    act.tx,
+  const rows = await findUnplannedGrants(
+    act,
+    anggaran,
+    places.map(({ holder_id }) => holder_id),
   )
   const months = listRounds(anggaran).flat()
   const byPlace = Map.groupBy(rows, ({ individu_id, tahap }) => `${months[tahap - 1]} ${individu_id}`)

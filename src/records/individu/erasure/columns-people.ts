@@ -119,7 +119,7 @@ export const PEOPLE: Declarations = {
   kelayakan_utang: { stays: 'dari sampai' },
   pembayaran: {
     keyed: { records: 'pengambil_enc' },
-    stays: 'bulan_diakui bulan_disangkal',
+    stays: 'bulan_diakui bulan_disangkal arti',
     rewritten: {
       rows: (
         traces,
