@@ -4453,8 +4453,8 @@ create table pembayaran (
   primary key (pembayaran_id, kode_kabkota),
   constraint pembayaran_arti check ((((arti is null) = (arti_tanda is null)) and ((arti is not null)
       or (kata_id is null)) and ((arti is null) or ((keadaan = 'lain')
-      and (arti = any (array['diproses', 'gagal', 'tertahan', 'tidak_diambil', 'kartu', 'dikeluarkan', 'tanpa_jumlah',
-      'tak_dikenal'])))))) not valid,
+      and (arti = any (array['diproses', 'gagal', 'dikembalikan', 'tertahan', 'tidak_diambil', 'kartu', 'dikeluarkan',
+      'tanpa_jumlah', 'disebut_dibayar', 'tak_dikenal'])))))) not valid,
   constraint pembayaran_berlaku check (((batal_id is null) or (not berlaku))) not valid,
   constraint pembayaran_bulan check (((jumlah_bulan >= 1) and (jumlah_bulan <= 12))) not valid,
   constraint pembayaran_ditandai check ((ditandai = any (array['pengambil_lain', 'pengganti', 'ralat', 'nama_lain',
@@ -4479,8 +4479,10 @@ create table pembayaran (
   constraint pembayaran_keluarga foreign key (keluarga_id, kode_kabkota) references keluarga(keluarga_id, kode_kabkota)
 );
 create index pembayaran_berkas_id on pembayaran (berkas_id);
+create index pembayaran_ditanya on pembayaran (kode_kabkota, kata_id) where ((kata_id is not null)
+    and ((arti = any (array['tertahan', 'disebut_dibayar'])) or ((arti = 'tak_dikenal') and (mitra_id is not null))));
 create index pembayaran_diubah on pembayaran (kode_kabkota) where ((not berlaku) or (meralat is not null));
-create index pembayaran_gagal on pembayaran (kode_kabkota) where ((arti = 'gagal')
+create index pembayaran_gagal on pembayaran (kode_kabkota) where ((arti = any (array['gagal', 'dikembalikan']))
     and (coalesce(putusan_susulan, 'menunggu') = 'menunggu'));
 create index pembayaran_individu_id on pembayaran (individu_id, tanggal) where (individu_id is not null);
 create index pembayaran_kabar on pembayaran (coalesce(disebut_id, individu_id))
@@ -4505,8 +4507,8 @@ create policy buat_tunai on pembayaran for insert with check (dalam_lingkup(kode
       and program_desa_sesi(program, kode_kabkota))));
 create policy hapus_orang on pembayaran for update to setara_pekerja using menghapus();
 create policy putus on pembayaran for update to setara_petugas using (dalam_lingkup(kode_kabkota, null)
-    and (peran_sesi() = 'verifikator') and (coalesce(putusan_susulan,
-      case when (arti = 'gagal') then 'menunggu' else null end) = 'menunggu')) with check (putusan_susulan <> 'menunggu');
+    and (peran_sesi() = 'verifikator') and (coalesce(putusan_susulan, case when (arti = any (array['gagal',
+      'dikembalikan'])) then 'menunggu' else null end) = 'menunggu')) with check (putusan_susulan <> 'menunggu');
 create policy ralat on pembayaran for update using (dalam_lingkup(kode_kabkota, null) and dalam_program(program)
     and dengan_batal() and diakui_sesi() and ((peran_sesi() = any (array['admin_kabkota', 'kepala_opd', 'verifikator',
       'pusdatin', 'pemilik_program'])) or ((peran_sesi() = 'mitra') and (mitra_id = mitra_sesi()))
@@ -8096,7 +8098,8 @@ create table pembayaran_kata (
   arti text not null,
   kode_kabkota text not null,
   primary key (kata_id, nomor, kode_kabkota),
-  check ((arti = any (array['dibayar', 'diproses', 'gagal', 'tidak_diambil', 'dikeluarkan', 'tak_dikenal']))),
+  check ((arti = any (array['dibayar', 'diproses', 'gagal', 'tertahan', 'tidak_diambil', 'dikeluarkan',
+      'tak_dikenal']))),
   check (nomor > 0)
 );
 create policy baca on pembayaran_kata for select using dalam_lingkup(kode_kabkota, null);

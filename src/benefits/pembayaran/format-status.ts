@@ -11,6 +11,7 @@ export function formatStatus(report: Pick<PaymentRow, 'keadaan' | 'arti' | 'kata
   if (kata.endsWith(BUT_ZERO)) return say('lihat_pembayaran.nol', { kata: kata.replace(BUT_ZERO, '') })
   const meaning = meaningOfReport(report)
   if (meaning === 'tanpa_jumlah') return say('lihat_pembayaran.tanpa_jumlah', { kata })
+  if (meaning === 'disebut_dibayar') return say('lihat_pembayaran.disebut_dibayar', { kata })
   return meaning === 'tak_dikenal' && kata !== PASSED_ON
     ? say('lihat_pembayaran.tak_dikenal', { kata })
     : kata

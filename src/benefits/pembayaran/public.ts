@@ -4,7 +4,7 @@
 export { formatStatus } from './format-status.ts'
 export { findFormerRows, type FormerRow } from './former-book.ts'
 export { KEADAAN } from './keadaan.ts'
-export { meaningOfReport, meansFailed, meansSql, meansUncollected } from './meaning/meaning.ts'
+export { meaningOfReport, meansFailed, meansSql, meansUncollected, meansUnknown } from './meaning/meaning.ts'
 export { type BookRow, findHeld, isHeld, listBookRows } from './list/book-rows.ts'
 export {
   findCarryingRounds,

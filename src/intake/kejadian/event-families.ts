@@ -45,7 +45,7 @@ export const GUESSED_YEARS_APART = 3
 
 /**
  * The people of an event whom this session sees, each once, in the order of their listing. Writes no audit entry.
- * A withdrawn proposal takes its person off the list.
+ * A withdrawn proposal takes its person off the list, unless her death has closed it.
  */
 export async function readEventFamilies(
   act: Act,
@@ -55,7 +55,9 @@ export async function readEventFamilies(
   const { rows } = await sql<ListedRow>`
     select o.perkara_id, coalesce(o.kepala_id, p.keluarga_id, o.perkara_id) as kepala_id, p.individu_id, p.keluarga_id, p.created_at
     from kejadian_orang o join perkara p on p.perkara_id = o.perkara_id and p.kode_kabkota = o.kode_kabkota
-    where o.kejadian_id = ${kejadian_id} and o.kode_kabkota = ${kode_kabkota} and p.status <> 'ditarik'
+    where o.kejadian_id = ${kejadian_id} and o.kode_kabkota = ${kode_kabkota} and (p.status <> 'ditarik' or exists (
+      select from peristiwa e where e.kode_kabkota = ${kode_kabkota} and e.kode_kabkota = p.kode_kabkota
+        and e.perkara_id = p.perkara_id and e.urutan = p.urutan and e.tindakan = 'closeDeceased'))
     order by p.created_at, 2, o.perkara_id is distinct from o.kepala_id, o.perkara_id`.execute(act.tx)
   const roots = await findRoots(
     act,

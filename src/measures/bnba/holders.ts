@@ -146,7 +146,7 @@ export function findUnpaid(act: Act, circle: Circle): Promise<Holders[]> {
         select distinct on (individu_id, keluarga_id, program) individu_id, keluarga_id, program, keadaan, arti from pembayaran b
         where ${inCircle(circle, 'b', 'individu_id', 'keluarga_id')} and not ${isDeniedSql('b')} and not ${isRedirectedSql('b')}
         order by individu_id, keluarga_id, program, tanggal desc, periode desc, waktu desc, pembayaran_id) b
-      where ${meansSql('gagal', 'tertahan', 'tidak_diambil', 'kartu', 'dikeluarkan')}`,
+      where ${meansSql('gagal', 'dikembalikan', 'tertahan', 'tidak_diambil', 'kartu', 'dikeluarkan')}`,
   )
 }
 

@@ -15,11 +15,12 @@ import {
 } from '../../../../test/support/office-client.ts'
 import { mainOf, textOf } from '../../../../test/support/pages/visitor.ts'
 import { reportDeath } from '../../../../test/support/records/kematian.ts'
-import { act, createRegency, DESA, runWithout } from '../../../../test/support/regency.ts'
+import { act, actor, createRegency, DESA, runWithout } from '../../../../test/support/regency.ts'
 import { seal } from '../../../../test/support/twin/people.ts'
 import { readItems } from '../../../core/work/read-work.ts'
 import { getOwnScheme, openBook, reconcile } from '../../pembayaran/public.ts'
 import { readTotals } from '../../pembayaran/reconcile/totals.ts'
+import { followDeaths } from '../../penyerahan/follow-deaths.ts'
 import { EVENT_AID_WORK } from './event-work.ts'
 
 // A regency with nothing connected. Each test has its own disaster and programme.
@@ -367,6 +368,7 @@ test('an evacuee who is recorded as dead stays on the list, marked, and nothing 
     { nama_lengkap: 'Pak Duda', umur: 50 },
   ])
   await reportDeath(regency, mother.individu_id)
+  await followDeaths(regency.setara, actor('sistem'), {})
   const page = await read('budi', flood.page)
   assert.match(page, /Terdata 2 3 .*Menunggu 1 2 .*Tercatat meninggal 1 1 .*Nenek Sunyi.*Ibu Tiada/)
   const needs = await print('budi', `/petugas/pendataan/${flood.kejadian_id}/kebutuhan.pdf`)

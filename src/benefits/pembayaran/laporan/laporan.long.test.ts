@@ -544,7 +544,7 @@ test('a day that only fills its cell is none, and “not yet” under “collect
     })
   }
   const unclear = await open('Status', paid(nikOf(9)).replace('2026-11-12', '1970-01-01'))
-  assert.match(unclear.words, /"Belum" dianggap gagal salur/)
+  assert.match(unclear.words, /"Belum" dianggap belum dibayar/)
   assert.doesNotMatch(unclear.words, /1 Januari 1970/)
   const page = await open('Di ambil')
   assert.match(page.words, /Tanggal di baris 2.* dianggap kosong/)

@@ -8,10 +8,9 @@ import { quoteWords } from '../../../core/table/table-choose.ts'
 import { HELD, isAmong } from '../reconcile/line.ts'
 import { formatReport } from './ask-rows.ts'
 import { type Programs, tellProgram } from './programs.ts'
-import { lacksAmount } from './read/payment-summary.ts'
 import type { PaymentFate } from './row-fates.ts'
 import type { StoredFile } from './store-file.ts'
-import { saysTransferred } from '../meaning/read-status-word.ts'
+import { FAILED_MEANINGS, meansCalledPaid } from '../meaning/meaning.ts'
 import { wordParameter } from '../../../core/table/table-words.ts'
 
 const KINDS: Readonly<Record<PaymentFate, ResultKind>> = {
@@ -46,7 +45,7 @@ export function markPayments(sheet: SheetResults, tried: StoredFile, programs: P
       unlisted && fate !== 'dibatalkan' && say('hasil_baris.bukan_penerima', { hal: unlisted }),
     ]
     const isHeld = own.some(({ jenis }) => isAmong(HELD, jenis))
-    const isLacking = fate !== 'dibatalkan' && lacksAmount(row)
+    const isLacking = fate !== 'dibatalkan' && meansCalledPaid(row)
     return { kind: isHeld || isLacking ? 'dilihat' : KINDS[fate], text: texts.filter(Boolean).join('. ') }
   })
   markWrong(sheet, tried.wrong)
@@ -79,17 +78,20 @@ function noteReadings(sheet: SheetResults, { summary: { fillers, words } }: Stor
       fillers[0],
     )
   const worded = [...words].map(([text, { arti, rows }]) => ({ text, arti, rows }))
-  const failed = worded.filter(({ arti }) => arti === 'gagal' || arti === 'tertahan')
-  if (failed.length > 0)
-    sheet.addCheck(() => ({
-      state: 'perhatikan',
-      text: say('tabel.pembayaran.dianggap_gagal', { kata: quoteWords(failed) }),
-    }))
-  for (const word of worded.filter(({ arti, text }) => arti === 'tak_dikenal' && saysTransferred(text))) {
+  for (const [hal, meanings] of [
+    ['gagal', FAILED_MEANINGS],
+    ['tertahan', ['tertahan']],
+  ] as const) {
+    const own = worded.filter(({ arti }) => meanings.some((one) => one === arti))
+    const text = (): string => say(`tabel.pembayaran.dianggap_${hal}`, { kata: quoteWords(own) })
+    if (own.length > 0) sheet.addCheck(() => ({ state: 'perhatikan', text: text() }))
+  }
+  for (const word of worded.filter(({ arti }) => arti === 'disebut_dibayar')) {
     const kata = quoteWords([word])
     const sets = { [wordParameter('keadaan', word.text)]: 'dibayar' }
     sheet.addCheck(() => ({
       state: 'perhatikan',
+      isAbove: true,
       text: say('tabel.pembayaran.tanpa_daftar', { kata }),
       buttons: [{ label: say('tabel.pembayaran.tanpa_daftar.dibayar', { kata }), sets }],
     }))

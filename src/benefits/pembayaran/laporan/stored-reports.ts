@@ -6,7 +6,7 @@ import { MONTHS_IN } from '../../../core/aturan/owed-months.ts'
 import type { KodeKeadaan } from '../keadaan.ts'
 import { openRemark, openTexts } from '../../../core/kepesertaan/payment-texts.ts'
 import { divideReports, type Reporting } from './divide-reports.ts'
-import { FAILURE_DECISION, type ReportStatus } from '../meaning/meaning.ts'
+import { FAILURE_DECISION, meansCalledPaid, meansFailed, type ReportStatus } from '../meaning/meaning.ts'
 
 /** One thing that a programme said about a family or person. News that was sent again with more columns is one. */
 export interface StoredReport extends ReportStatus {
@@ -101,14 +101,31 @@ export async function readReports(
   )
   const rows = stored.map((row): Row => Object.assign(row, { ids: [row.pembayaran_id] }))
   for (const row of openTexts({ keystore }, 'pembayaran', rows)) {
+    // returns add up, in whatever words
+    if (row.arti === 'dikembalikan') row.keadaan = row.arti
     if (row.keadaan === 'dibayar' && row.kata_pengirim_enc)
       row.keterangan = openRemark({ keystore }, row.pembayaran_id, row.kata_pengirim_enc)
   }
   const reports = new Map<string, StoredReport[]>()
   for (const [id, own] of Map.groupBy(rows, ({ pemilik_id }) => pemilik_id))
-    reports.set(id, own.length === 1 ? own : groupSame(own).flatMap(joinRows).toSorted(byTime))
+    reports.set(id, own.length === 1 ? own : holdRetried(groupSame(own).flatMap(joinRows)).toSorted(byTime))
   await divideReports(act, scheme, [...reports.values()].flat())
   return reports
+}
+
+/** A worded failure is not sent again while a later report calls it paid, even one that does not count. */
+function holdRetried(reports: StoredReport[]): StoredReport[] {
+  const calledPaid = new Map(
+    reports
+      .filter(meansCalledPaid)
+      .toSorted(byTime)
+      .map(({ periode, tanggal }) => [periode, tanggal]),
+  )
+  return reports.map((one) => {
+    const isWaiting = one.arti !== null && meansFailed(one) && one.putusan === 'menunggu'
+    const isRetried = isWaiting && one.tanggal <= (calledPaid.get(one.periode) ?? '')
+    return isRetried ? { ...one, keadaan: 'lain', arti: 'tertahan', putusan: null } : one
+  })
 }
 
 export type News = Pick<

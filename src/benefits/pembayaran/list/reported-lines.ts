@@ -38,6 +38,8 @@ export async function markReportedLines(
   )
   const placeOf = await findPlacesOfLines(act, list, early)
   for (const line of early) {
+    // also once its report is gone: a bank that takes only changes may have read 0
+    overrides.set(line, { ...overrides.get(line), isNews: true })
     const claims = places.get(placeOf(line))
     if (!claims) continue
     // a month whose report was denied is no line any more, and goes out as an arrear
@@ -50,13 +52,13 @@ export async function markReportedLines(
       ...overrides.get(line),
       ...(months.length === 1 ? { jumlah: rest } : { jumlah_tahap: rest }),
       ...(isPaid && { cara_terima: 'sudah_dibayar' }),
-      isNews: true,
     })
   }
 }
 
 function settleUntil(claim: Claim, time: number): Settled {
-  const shares = claim.shares.filter(({ waktu }) => waktu.getTime() <= time)
+  // a correction stands for the report that it has replaced
+  const shares = claim.shares.filter(({ of, waktu }) => waktu.getTime() <= time || of.ditandai === 'ralat')
   // a claim that has no payment has left them all to an arrear
   if (shares.length === claim.shares.length || claim.paid === 0) return claim
   return settle(

@@ -1,5 +1,6 @@
-import { sql } from 'kysely'
+import { type RawBuilder, sql } from 'kysely'
 import { Type } from 'typebox'
+import { Value } from 'typebox/value'
 import type { Act } from '../../../platform/audit/act.ts'
 import { recordAudit } from '../../../platform/audit/audit-store.ts'
 import { enqueue } from '../../../platform/db/jobs/enqueue.ts'
@@ -12,6 +13,8 @@ import { ownKabkota } from '../../../core/perkara/approval/usul-store.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
 import type { About, Cell, Section } from '../../../core/perkara/look.ts'
 import { defineWork, dueAfter, type Work } from '../../../core/work/work.ts'
+import { formatPeriode } from '../../../core/periode/calendar.ts'
+import { findMitraCodes } from '../../mitra/permitted.ts'
 import { lockReports } from '../laporan/sending.ts'
 import { ANSWER_DAYS } from '../reconcile/find-findings.ts'
 import { MEANING_JOB } from './give-meanings.ts'
@@ -28,20 +31,26 @@ interface OpenWord {
   kata_id: string
   jumlah: number
   sejak: Date
-  /** A partner sent it, who is asked nothing, and Setara can't tell whether somebody went unpaid. */
+  /** See `IS_UNASKED`. */
   isUnasked: boolean
   /** One of its reports. */
   pembayaran_id: string
   answer: WordAnswer['arti'] | undefined
 }
 
+/**
+ * Setara can't tell whether the money is to be sent again. An officer was asked about an unknown word on her sheet, but a
+ * partner is asked nothing. It repeats the condition of a partial index.
+ */
+const IS_UNASKED = sql`(arti in ('tertahan', 'disebut_dibayar') or arti = 'tak_dikenal' and mitra_id is not null)`
+
 /** Those that wait come first, the most used on top. */
-async function findOpenWords(act: Act): Promise<OpenWord[]> {
+async function findOpenWords(act: Act, which: RawBuilder<unknown> = sql`true`): Promise<OpenWord[]> {
   const here = sql`kode_kabkota = ${ownKabkota(act)}`
   const { rows } = await sql<Omit<OpenWord, 'answer'>>`
     select kata_id, count(*)::int as jumlah, min(waktu) as sejak, min(pembayaran_id::text) as pembayaran_id,
-      bool_or(mitra_id is not null and arti = 'tak_dikenal') as "isUnasked"
-    from pembayaran where ${here} and kata_id is not null group by kata_id order by 2 desc, 3, 1`.execute(
+      bool_or(${IS_UNASKED}) as "isUnasked"
+    from pembayaran where ${here} and kata_id is not null and ${which} group by kata_id order by 2 desc, 3, 1`.execute(
     act.tx,
   )
   const answers = new Map(
@@ -63,7 +72,8 @@ export const statusWordWork: Work = defineWork('arti_keadaan', {
   whenLate: [HEAD],
   href: PAGE,
   async waiting(act) {
-    const waiting = (await findOpenWords(act)).filter(isWaiting)
+    const answered = (await findWordAnswers(act)).map(({ kata_id }) => kata_id)
+    const waiting = await findOpenWords(act, sql`${IS_UNASKED} and kata_id <> all (${answered}::uuid[])`)
     const [first] = waiting.toSorted((a, b) => a.sejak.getTime() - b.sejak.getTime())
     return first ? [{ due: dueAfter(first.sejak, ANSWER_DAYS), jumlah: waiting.length }] : []
   },
@@ -97,13 +107,13 @@ export const explainKeadaan = defineOfficeAct('pembayaran', 'explainKeadaan', {
 })
 
 async function getOpenWord(act: Act, kata_id: string): Promise<OpenWord> {
-  const word = (await findOpenWords(act)).find((one) => one.kata_id === kata_id.toLowerCase())
+  const [word] = await findOpenWords(act, sql`kata_id = ${kata_id}`)
   if (!word) throw new Problem('masukan.tidak_sah', {}, undefined, { kata_id: 'galat.enum' })
   return word
 }
 
 async function aboutWord(act: Act, { kata_id }: Readonly<Record<string, unknown>>): Promise<About | null> {
-  const words = (await findOpenWords(act)).filter((one) => one.kata_id === kata_id)
+  const words = Value.Check(Uuid, kata_id) ? await findOpenWords(act, sql`kata_id = ${kata_id}`) : []
   const [word] = words
   if (!word) return null
   const title = say('arti_keadaan.judul')
@@ -113,14 +123,14 @@ async function aboutWord(act: Act, { kata_id }: Readonly<Record<string, unknown>
     beside: [],
     links: [],
     presets: [],
-    values: {},
+    values: word.answer ? { arti_keadaan: word.answer } : {},
     back: { href: PAGE, text: say('noun.pembayaran') },
     chosen: { kata_id: word.kata_id },
   }
 }
 
 function listColumns(): string[] {
-  return (['kata', 'laporan', 'kini', 'jawab'] as const).map((one) => say(`arti_keadaan.${one}`))
+  return (['kata', 'contoh', 'laporan', 'kini', 'jawab'] as const).map((one) => say(`arti_keadaan.${one}`))
 }
 
 /** For the head, beside the files that were sent. */
@@ -142,21 +152,33 @@ interface Example {
   kata_pengirim: string
   kata_pengirim_enc: Buffer | null
   arti: WordedMeaning
+  program: string
+  periode: string
+  mitra_id: string | null
 }
 
 async function formatWords(act: Act, words: readonly OpenWord[], hasLink: boolean): Promise<Cell[][]> {
   const { rows } =
-    await sql<Example>`select pembayaran_id, kata_pengirim, kata_pengirim_enc, arti from pembayaran
+    await sql<Example>`select pembayaran_id, kata_pengirim, kata_pengirim_enc, arti, program, periode, mitra_id from pembayaran
     where kode_kabkota = ${ownKabkota(act)}
       and pembayaran_id = any (${words.map((one) => one.pembayaran_id)}::uuid[])`.execute(act.tx)
   const examples = new Map(openTexts(act, 'pembayaran', rows).map((row) => [row.pembayaran_id, row]))
+  const partners = await findMitraCodes(
+    act,
+    rows.flatMap(({ mitra_id }) => mitra_id ?? []),
+  )
+  const formatOrigin = ({ program, periode, mitra_id }: Example): string =>
+    [partners.find((one) => one.mitra_id === mitra_id)?.nama, program, formatPeriode(periode)]
+      .filter(Boolean)
+      .join(', ')
   return words.map(({ kata_id, jumlah, pembayaran_id, answer }) => {
     const example = examples.get(pembayaran_id)
     const text = say(answer ? 'arti_keadaan.ubah' : 'explainKeadaan')
     return [
       example?.kata_pengirim ?? '',
+      example ? formatOrigin(example) : '',
       formatAngka(bahasaShown(), jumlah),
-      answer ? say(`arti_keadaan.${answer}`) : say('arti_keadaan.belum', { arti: example?.arti ?? '' }),
+      say([`arti_keadaan.${answer === 'dibayar' ? 'dibayar_kini' : (answer ?? example?.arti)}`]),
       ...(hasLink ? [{ text, href: `${PAGE}/explainKeadaan?kata_id=${kata_id}` }] : []),
     ]
   })

@@ -11,9 +11,9 @@ import { openBook } from '../reconcile/book.ts'
 import { listRegencies } from '../reconcile/find-stale.ts'
 import { reconcile } from '../reconcile/reconcile.ts'
 import { findScheme } from '../reconcile/scheme.ts'
-import type { WordedMeaning } from './meaning.ts'
+import { FAILED_MEANINGS, type WordedMeaning } from './meaning.ts'
 import { findWordAnswers, findWordId, formatMeaning, type WordAnswer } from './meaning-store.ts'
-import { readStatusWord } from './read-status-word.ts'
+import { readStatusWord, readTransferWord } from './read-status-word.ts'
 
 export const MEANING_JOB = 'pembayaran.arti'
 const BATCH = 500
@@ -42,23 +42,25 @@ async function giveBatch(act: Act, kode_kabkota: string, after: string): Promise
   if (rows.length === 0) return undefined
   await lockReports(act, kode_kabkota)
   const answered = new Map(answers.map((one) => [one.kata_id, applyAnswer(one)]))
-  const meaningOf = ({ kata_pengirim: words }: Worded): WordedMeaning => {
-    const meaning = answered.get(findWordId(act, words) ?? '') ?? readStatusWord(words)
+  const meaningOf = ({ kata_pengirim: words, program }: Worded): WordedMeaning => {
+    const read = regencyOfCode(program) === null ? readStatusWord : readTransferWord
+    const meaning = answered.get(findWordId(act, words) ?? '') ?? read(words)
     return meaning === 'dibayar' ? 'tanpa_jumlah' : meaning
   }
   // first as they were counted until now, which shows the findings that officers have answered
-  const failures = rows.filter((row) => meaningOf(row) === 'gagal')
-  await store(act, kode_kabkota, rows, (row) => (meaningOf(row) === 'gagal' ? 'tertahan' : meaningOf(row)))
+  const isFailure = (row: Worded): boolean => FAILED_MEANINGS.includes(meaningOf(row))
+  const failures = rows.filter(isFailure)
+  await store(act, kode_kabkota, rows, (row) => (isFailure(row) ? 'tertahan' : meaningOf(row)))
   const settled = await findSettled(act, kode_kabkota, failures)
   const stuck = failures.filter(({ pembayaran_id }) => !settled.has(pembayaran_id))
-  await store(act, kode_kabkota, stuck, () => 'gagal')
+  await store(act, kode_kabkota, stuck, meaningOf)
   await enqueueRecount(act, kode_kabkota, 'arti')
   return rows.at(-1)?.pembayaran_id
 }
 
 /** A stored row becomes paid only when its file is sent again. */
 function applyAnswer({ arti }: WordAnswer): WordedMeaning {
-  return arti === 'dibayar' ? 'tak_dikenal' : arti
+  return arti === 'dibayar' ? 'disebut_dibayar' : arti
 }
 
 /** A failure that two officers have decided stays one: an arrear may rest on it. */

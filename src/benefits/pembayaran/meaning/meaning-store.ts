@@ -6,15 +6,16 @@ import { insertRows } from '../../../platform/db/insert-rows.ts'
 import { signMeaning } from '../../../core/kepesertaan/laporan-sidik.ts'
 import { wordKey } from '../../../core/penduduk/cells/cell.ts'
 import { ERASED } from '../../../core/table/erase/erased.ts'
-import { BUT_ZERO, NOT_PAID, PASSED_ON, WITHDRAWN } from '../keadaan.ts'
+import { BUT_ZERO, CARD_KEPT, NOT_DELIVERED, NOT_PAID, PASSED_ON, WITHDRAWN } from '../keadaan.ts'
 import type { WordedMeaning } from './meaning.ts'
-import { readStatusWord } from './read-status-word.ts'
+import { saysPaid } from './read-status-word.ts'
 
 type Keys = Pick<Act, 'keystore'>
 
 /** What the head can say of a word. `tak_dikenal`: it says nothing about the money. */
 export const WORD_MEANINGS = [
   'gagal',
+  'tertahan',
   'tidak_diambil',
   'diproses',
   'dikeluarkan',
@@ -38,14 +39,13 @@ export interface MeaningColumns {
   kata_id: string | null
 }
 
-/** No sender wrote these. */
-const OWN_WORDS: readonly string[] = [NOT_PAID, PASSED_ON, WITHDRAWN, ERASED]
+/** Setara's own. */
+const OWN_WORDS: readonly string[] = [CARD_KEPT, NOT_DELIVERED, NOT_PAID, PASSED_ON, WITHDRAWN, ERASED]
 
 /** Null where nothing is left to ask. It is keyed, because the words may say why somebody was not paid. */
 export function findWordId({ keystore }: Keys, words: string): string | null {
-  if (OWN_WORDS.includes(words) || words.endsWith(BUT_ZERO)) return null
-  const isOpen = ['tak_dikenal', 'tertahan'].includes(readStatusWord(words))
-  return isOpen ? createSign(keystore)('kata', wordKey(words)) : null
+  const isSettled = OWN_WORDS.includes(words) || words.endsWith(BUT_ZERO) || saysPaid(words)
+  return isSettled ? null : createSign(keystore)('kata', wordKey(words))
 }
 
 export function formatMeaning(

@@ -18,7 +18,15 @@ import { giveMeanings } from './give-meanings.ts'
 
 const [program, periode] = ['BPNT', '2026-12']
 const keterangan_temuan = 'Suratnya sudah dilihat.'
-const FAILURES = ['RETUR', 'GAGAL', 'Rekening Tutup', 'FAILED', 'Ditolak', 'REK. TIDAK AKTIF', 'Gagal Salur']
+const FAILURES = [
+  'RETUR',
+  'GAGAL',
+  'Rekening Tutup',
+  'FAILED',
+  'RETUR BANK',
+  'REK. TIDAK AKTIF',
+  'Gagal Salur',
+]
 
 type Row = [Family, string, (number | '')?, string?]
 
@@ -87,6 +95,9 @@ test('for each word of failure, the living are paid again once, and the account 
     again.map((row) => row['jumlah']),
     FAILURES.map(() => '200000'),
   )
+  const retyped = living.map(([one, word]): Row => [one, word.startsWith('RETUR') ? 'Returned' : 'Ditolak'])
+  await report(...retyped)
+  assert.equal(await countUndecided(), 0, 'the same failures in other words')
   await report(...living.map(([one]): Row => [one, 'BERHASIL']))
   assert.deepEqual(await sumUp(), [all, 0, all, 0])
 
@@ -105,6 +116,36 @@ test('BERHASIL is paid only beside an amount whose list has gone out', async (t)
   await take()
   await report([paid, 'BERHASIL'], [opened, 'BERHASIL', ''])
   assert.deepEqual(await sumUp(), [200, 200, 0, 0])
+})
+
+test('a failure from before the list is sent again by that list alone', async (t) => {
+  const { add, decide, take, report, countUndecided } = await createDesk(t)
+  const [worded, coded] = [await add('Dini'), await add('Awal')]
+  await decide(periode)
+  await report([worded, 'GAGAL', 200_000, '2026-12-10'], [coded, 'RETUR', 200_000, '2026-12-10'])
+  assert.equal((await take()).length, 2)
+  assert.equal(await countUndecided(), 0)
+  await report([worded, 'GAGAL'])
+  assert.equal(await countUndecided(), 1)
+})
+
+test('returns in any words add up, and a corrected early payment stays off the list', async (t) => {
+  const { add, decide, take, report, sumUp, upload } = await createDesk(t)
+  const [back, early] = [await add('Kembali'), await add('Dahulu')]
+  await decide(periode)
+  await report([early, 'dibayar', 200_000, '2026-12-20'])
+  const readEarly = async () => (await take()).find((row) => row['nik'] === early.nik)?.['jumlah']
+  assert.equal(await readEarly(), '0')
+  await report([back, 'dibayar', 200_000, '2026-12-20'])
+  await report([back, 'RETUR BANK', 100_000, '2026-12-21'], [back, 'RETUR BANK', 100_000, '2026-12-22'])
+  for (const [jumlah, rest] of [
+    [200_000, '0'],
+    [50_000, '150000'],
+  ] as const) {
+    await upload(tableOf([[early, 'dibayar', jumlah, '2026-12-19']]), { 'semua.ralat': 'ya' })
+    assert.equal(await readEarly(), rest)
+  }
+  assert.deepEqual(await sumUp(), [50, 350, 0, 0])
 })
 
 test('the head is asked once about a partner’s unknown word, and can change her answer', async (t) => {
@@ -156,6 +197,7 @@ test('stored failures become tasks, unless they are answered or repaid; a forged
   const { owner } = regency.testDb
   const [stuck, repaid, gone] = [await add('Macet'), await add('Lunas'), await add('Gugur')]
   const [fine, undated, said] = [await add('Beres'), await add('Tanpa Hari'), await add('Katanya')]
+  const retried = await add('Diulang')
   await decide(periode)
   await take()
   // as an earlier release counted them
@@ -171,15 +213,21 @@ test('stored failures become tasks, unless they are answered or repaid; a forged
     'budi',
     'hendra',
   ])
-  await report([stuck, 'GAGAL'], [repaid, 'GAGAL'], [gone, 'GAGAL'], [said, 'SUDAH SALUR', ''])
-  await report([repaid, 'dibayar'], [undated, 'dibayar'])
+  await report(
+    [stuck, 'GAGAL'],
+    [repaid, 'GAGAL'],
+    [gone, 'GAGAL'],
+    [said, 'GAGAL'],
+    [said, 'SUDAH SALUR', ''],
+  )
+  await report([repaid, 'dibayar'], [undated, 'dibayar'], [retried, 'GAGAL'], [retried, 'BERHASIL', ''])
   await report([undated, 'GAGAL', '', ''], [repaid, 'dibayar'])
   await asEarlier('tertahan')
   await byTwo('penerima/decideSusulan', { individu_id: gone.individu_id, putusan_susulan: 'gugur' })
   await asEarlier(null)
 
   for (const _ of ['first', 'second']) {
-    assert.deepEqual(await sumUp(), [400, 600, 200, 0])
+    assert.deepEqual(await sumUp(), [400, 800, 200, 0])
     const waiting = await act(regency, 'hendra', (own) => findUndecided(own))
     assert.deepEqual(
       waiting.map(({ individu_id }) => individu_id),

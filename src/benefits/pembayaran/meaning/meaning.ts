@@ -5,12 +5,14 @@ import { CODES, type KodeKeadaan } from '../keadaan.ts'
 export type ReportMeaning =
   | 'dibayar'
   | 'diproses' // on its way
-  | 'gagal' // a transfer failed or came back, so it can be sent again
+  | 'gagal' // a transfer failed, so it can be sent again
+  | 'dikembalikan' // the same, but several such sums add up
   | 'tertahan' // not paid, but the payer may still pay it
   | 'tidak_diambil'
   | 'kartu' // not collected, because the card has not reached its holder
   | 'dikeluarkan'
   | 'tanpa_jumlah' // called paid, which counts only with an amount
+  | 'disebut_dibayar' // called successful without a list that ordered it, or stored before its word meant "paid"
   | 'tak_dikenal'
 
 /** Only a code says "paid". */
@@ -40,9 +42,11 @@ const OF_CODE: Readonly<Record<KodeKeadaan, ReportMeaning>> = {
   overlap_sdm_kesos: 'dikeluarkan',
   dibayar: 'dibayar',
   tidak_transaksi: 'tidak_diambil',
-  dikembalikan: 'gagal',
+  dikembalikan: 'dikembalikan',
   lain: 'tak_dikenal',
 }
+
+export const FAILED_MEANINGS: readonly ReportMeaning[] = ['gagal', 'dikembalikan']
 
 export function meaningOfReport({ keadaan, arti }: ReportStatus): ReportMeaning {
   return arti ?? OF_CODE[keadaan]
@@ -54,7 +58,7 @@ function means(report: ReportStatus | undefined, ...meanings: ReportMeaning[]): 
 
 /** The money did not reach the payee, and is not on its way. */
 export function meansFailed(report: ReportStatus | undefined): boolean {
-  return means(report, 'gagal')
+  return means(report, ...FAILED_MEANINGS)
 }
 
 /** The money lies untouched in her account, or its card at the bank. */
@@ -64,7 +68,17 @@ export function meansUncollected(report: ReportStatus | undefined): boolean {
 
 /** It failed, came back, or was stopped before any transfer. */
 export function meansUndelivered(report: ReportStatus | undefined): boolean {
-  return means(report, 'gagal', 'tertahan', 'dikeluarkan')
+  return means(report, ...FAILED_MEANINGS, 'tertahan', 'dikeluarkan')
+}
+
+/** It counts as no payment, but may well be one. */
+export function meansCalledPaid(report: ReportStatus | undefined): boolean {
+  return means(report, 'tanpa_jumlah', 'disebut_dibayar')
+}
+
+/** Nothing can be said of the money. */
+export function meansUnknown(report: ReportStatus | undefined): boolean {
+  return means(report, 'tak_dikenal') || meansCalledPaid(report)
 }
 
 /** The ministry has taken her off its list. */
@@ -74,11 +88,13 @@ export function meansExcluded(report: ReportStatus | undefined): boolean {
 
 /** A failure in any words follows and overtakes other reports as the coded one does. */
 export function codeOfReport(report: ReportStatus): KodeKeadaan {
+  if (report.arti === 'dikembalikan') return report.arti
   return report.arti === 'gagal' ? 'gagal_omspan' : report.keadaan
 }
 
-/** The codes of `gagal`. */
-export const FAILED_CODES: readonly KodeKeadaan[] = CODES.filter((kode) => OF_CODE[kode] === 'gagal')
+export const FAILED_CODES: readonly KodeKeadaan[] = CODES.filter((kode) =>
+  FAILED_MEANINGS.includes(OF_CODE[kode]),
+)
 
 /** Whether a row of `pembayaran` has one of these meanings. */
 export function meansSql(...meanings: ReportMeaning[]): RawBuilder<boolean> {
@@ -87,9 +103,9 @@ export function meansSql(...meanings: ReportMeaning[]): RawBuilder<boolean> {
 }
 
 /** `putusan_susulan`, which an earlier release left empty beside a failure in its sender's words. */
-export const FAILURE_DECISION: RawBuilder<unknown> = sql`coalesce(putusan_susulan, case when arti = 'gagal' then 'menunggu' end)`
+export const FAILURE_DECISION: RawBuilder<unknown> = sql`coalesce(putusan_susulan, case when arti in ('gagal', 'dikembalikan') then 'menunggu' end)`
 
 /** A failure that two officers have not decided. It repeats the conditions of two partial indexes. */
 export const IS_WAITING_FAILURE: RawBuilder<boolean> = sql`(
   putusan_susulan = 'menunggu' and keadaan in ('gagal_omspan', 'dikembalikan')
-  or arti = 'gagal' and coalesce(putusan_susulan, 'menunggu') = 'menunggu')`
+  or arti in ('gagal', 'dikembalikan') and coalesce(putusan_susulan, 'menunggu') = 'menunggu')`

@@ -6,11 +6,12 @@ import { listPeriod } from '../../../core/aturan/owed-months.ts'
 import { IS_HANDED_OVER } from '../susulan/unordered.ts'
 import type { ReportMeaning } from './meaning.ts'
 import { findWordAnswers, findWordId } from './meaning-store.ts'
-import { readStatusWord } from './read-status-word.ts'
+import { readStatusWord, readTransferWord } from './read-status-word.ts'
 
 /** How one sender's statuses are read. Nothing in it depends on whom a row is about, so it tells of no protected person. */
 export interface StatusReader {
-  read(words: string): ReportMeaning
+  /** `isLocal`: in a programme made by form. */
+  read(words: string, isLocal?: boolean): ReportMeaning
   isAnswered(words: string): boolean
   /** A list of this period has gone to a payer. */
   isOrdered(program: string, periode: string): boolean
@@ -31,7 +32,11 @@ export async function openStatusReader(act: Act): Promise<StatusReader> {
   }
   const meanings = new Map<string, ReportMeaning>()
   return {
-    read: (words) => meanings.getOrInsertComputed(words, () => findAnswer(words) ?? readStatusWord(words)),
+    read: (words, isLocal = false) =>
+      meanings.getOrInsertComputed(
+        `${isLocal} ${words}`,
+        () => findAnswer(words) ?? (isLocal ? readTransferWord : readStatusWord)(words),
+      ),
     isAnswered: (words) => byWord.size > 0 && findAnswer(words) !== undefined,
     isOrdered: (program, periode) =>
       listPeriod(program, periode).some((one) => lists.has(`${program} ${one}`)),

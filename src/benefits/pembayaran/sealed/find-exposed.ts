@@ -34,7 +34,7 @@ export async function findExposedOrders(act: Act, kode_kabkota: string): Promise
   const { rows } = await sql<Report>`
     select coalesce(individu_id, keluarga_id) as holder_id, program, periode, jumlah_bulan, waktu, bulan_disangkal as denied
     from pembayaran
-    where kode_kabkota = ${kode_kabkota} and ${meansSql('dibayar', 'gagal')}
+    where kode_kabkota = ${kode_kabkota} and ${meansSql('dibayar', 'gagal', 'dikembalikan')}
       and (individu_id = any (${ids}::uuid[]) or keluarga_id = any (${ids}::uuid[]))`.execute(act.tx)
   const reports = Map.groupBy(rows, ({ holder_id }) => holder_id)
   return orders.filter(

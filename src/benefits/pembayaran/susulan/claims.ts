@@ -29,6 +29,7 @@ import {
 } from '../../../core/kepesertaan/hak/corrections.ts'
 import { shareOf } from '../laporan/divide-sum.ts'
 import { findEarlyIds, findUnordered, lacksOrder, takeUnordered, type Unordered } from './unordered.ts'
+import { dropFailuresBeforeOrder } from './ordered-since.ts'
 import { findOwedDecisionsOf, type OwedDecision } from '../../../core/kepesertaan/hak/owed-decisions.ts'
 import { applyOwedDecisions } from './decided-claims.ts'
 import type { WriteOff } from '../write-off/find-write-offs.ts'
@@ -136,7 +137,8 @@ export async function settleClaims(act: Act, asked: readonly Asked[], all?: AllC
     markEarlyReports({ stored, unsent })
     const reports = spreadReports(program, priced, { stored, unsent })
     claims.push(shareReports(priced, { stored, unsent, reports, isWhole: all !== undefined }))
-    await writeOffClaims(act, { kode_kabkota, program }, priced)
+    await writeOffClaims(act, cut, priced)
+    await dropFailuresBeforeOrder(act, cut, priced)
   }
   return claims.flat()
 }

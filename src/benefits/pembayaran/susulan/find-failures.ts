@@ -30,7 +30,7 @@ interface Reported extends Cut {
   holders: string[]
   /** In the order of `ids`. */
   times: Date[]
-  states: KodeKeadaan[]
+  states: string[]
 }
 
 /** What the reports `p` leave to `decideSusulan`: lines and arrears that no later report calls paid. `withWrittenOff`: also those that need no decision. */
@@ -41,7 +41,7 @@ export async function findFailures(
 ): Promise<Failure[]> {
   const { rows } = await sql<Reported>`
     select kode_kabkota, program, periode, coalesce(jumlah_bulan, 1) as months, array_agg(pembayaran_id::text) as ids,
-      array_agg(coalesce(individu_id, keluarga_id)::text) as holders, array_agg(waktu) as times, array_agg(keadaan) as states
+      array_agg(coalesce(individu_id, keluarga_id)::text) as holders, array_agg(waktu) as times, array_agg(coalesce(arti, keadaan)) as states
     from pembayaran p
     where kode_kabkota = any (${act.actor.kabkota.split(',')}::text[]) and ${IS_WAITING_FAILURE} and ${which}
     group by 1, 2, 3, 4 order by 3, 2, 1, 4`.execute(act.tx)

@@ -7,6 +7,7 @@ import { findStoredReports } from './find-stored.ts'
 import { matchRepeatedRow } from './match-repeated.ts'
 import { createUndatedMatcher } from './match-undated.ts'
 import { matchNewRow } from './match-new.ts'
+import { matchRewordedFailure } from './match-reworded.ts'
 import { findInstalments } from './find-instalments.ts'
 
 /** Decides of each report whether it is new, repeated, advanced or corrected. Locks its regency until the act ends. */
@@ -79,6 +80,7 @@ function listRepeatMatchers(
     (placed) => matchRepeatedRow(pool, placed, true),
     (placed) => matchRepeatedRow(pool, placed, false),
     createUndatedMatcher(pool, all),
+    (placed) => matchRewordedFailure(pool, placed),
   ]
 }
 

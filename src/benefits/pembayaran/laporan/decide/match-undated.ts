@@ -11,7 +11,7 @@ import {
 import { matchRepeatedRow } from './match-repeated.ts'
 import { holderKeyOf, isReportClaimed, isSamePayer, listShelfViews, type ReportPool } from './report-pool.ts'
 import { findLastReportDay, type Shelf } from './shelf.ts'
-import { codeOfReport, FAILED_CODES } from '../../meaning/meaning.ts'
+import { codeOfReport, FAILED_CODES, meansFailed } from '../../meaning/meaning.ts'
 
 const BY_UNDATED_NEWS = indexByMember(undatedKeyOf)
 
@@ -57,7 +57,7 @@ function listOvertaking(keadaan: KodeKeadaan): readonly KodeKeadaan[] {
 /** Earlier releases kept no amount of an undated failure in its sender's words. A row that repeats one loses its own. */
 function findWithoutAmount(pool: ReportPool, placed: Placed, shelves: readonly Shelf[]): Stored | undefined {
   const { row } = placed.report
-  if (row.arti !== 'gagal' || !row.tanggal_ragu || row.jumlah === null) return undefined
+  if (row.arti === null || !meansFailed(row) || !row.tanggal_ragu || row.jumlah === null) return undefined
   const bare = { ...placed, report: { ...placed.report, row: { ...row, jumlah: null } } }
   const [stored] = findUndated(pool, bare, shelves, '')
   if (stored) row.jumlah = null

@@ -4,7 +4,7 @@ import type { RowPlace } from '../../../../core/table/table-gather.ts'
 import { tellPlaces } from '../../../../core/perkara/tell-table.ts'
 import { BUT_ZERO, CARD_KEPT, NOT_DELIVERED, NOT_PAID } from '../../keadaan.ts'
 import type { PaymentRow } from '../payment-row.ts'
-import type { WordedMeaning } from '../../meaning/meaning.ts'
+import { meansFailed, type WordedMeaning } from '../../meaning/meaning.ts'
 
 const FIRST_ROWS = 10
 
@@ -75,7 +75,7 @@ export function addToPaymentSummary(summary: PaymentSummary, row: PaymentRow): v
   if (tanggal === '' && row.keadaan !== 'dibayar') summary.undated += 1
   if (row.keterangan) summary.doubted.push({ baris, lembar })
   if (kata === null || kata === CARD_KEPT || kata === NOT_DELIVERED) return
-  if (row.rekening && row.arti === 'gagal') return
+  if (row.rekening && meansFailed(row)) return
   if (kata === NOT_PAID || lacksAmount(row) || kata.endsWith(BUT_ZERO))
     summary.withoutMoney.push({ baris, lembar })
   else summary.words.getOrInsert(kata, { arti: row.arti, rows: 0 }).rows += 1
@@ -89,7 +89,12 @@ export function notePaymentSummary(
   if (fillers.length > 0)
     account.notes.push(say('tabel.pembayaran.bukan_tanggal', { baris: tellPlaces(fillers) }))
   if (undated > 0) account.notes.push(say('tabel.pembayaran.tanpa_tanggal', { jumlah: undated, hari }))
-  for (const [kata, { rows }] of words) account.words.push({ kolom: 'keadaan', kata, rows })
+  for (const [kata, { arti, rows }] of words)
+    if (arti === 'tak_dikenal') account.words.push({ kolom: 'keadaan', kata, rows })
+    else
+      account.notes.push(
+        say('tabel.pembayaran.diartikan', { kata, jumlah: rows, arti: say([`arti_keadaan.${arti}`]) }),
+      )
   if (account.words.length > 0) account.notes.push(KEPT)
   if (withoutMoney.length > 0)
     account.notes.push(say('tabel.pembayaran.tanpa_uang', { baris: tellPlaces(withoutMoney) }))

@@ -55,7 +55,9 @@ function readStatus(
   const kode = findKeadaan(row.keadaan) ?? (isPaid && Number(row.jumlah) ? 'dibayar' : undefined)
   if (kode) return { keadaan: kode, arti: null, kata_pengirim: null }
   const words = row.keadaan.replace(/\s+/g, ' ') + (isPaid && row.jumlah !== '' ? BUT_ZERO : '')
-  const arti = isPaid && row.jumlah === '' ? 'dibayar' : known.programs.statuses.read(words)
+  const { statuses, local } = known.programs
+  const arti =
+    isPaid && row.jumlah === '' ? 'dibayar' : statuses.read(words, local.has(periodOf(row, known).program))
   return { keadaan: 'lain', arti: arti === 'dibayar' ? 'tanpa_jumlah' : arti, kata_pengirim: words }
 }
 

@@ -11,7 +11,8 @@ import { type Programs, tellProgram } from '../programs.ts'
 import { type Column, paymentTable } from '../read/payment-table.ts'
 import { findRound } from './find-round.ts'
 import { findTransferColumn, MOST_EXACT } from './headings.ts'
-import { readStatusWord, saysTransferred } from '../../meaning/read-status-word.ts'
+import { FAILED_MEANINGS } from '../../meaning/meaning.ts'
+import { readTransferWord, saysTransferred } from '../../meaning/read-status-word.ts'
 
 /** The sender can point to an account under a heading that is not known. */
 const LIKE_ACCOUNT = /rek|acc|tabungan|tujuan/i
@@ -69,7 +70,7 @@ function transferTable(programs: Programs): TableKind<Column> {
 }
 
 function isOutcome(word: string): boolean {
-  return saysTransferred(word) || readStatusWord(word) === 'gagal'
+  return saysTransferred(word) || FAILED_MEANINGS.includes(readTransferWord(word))
 }
 
 /** Answers what the file itself shows. A file with NIKs keeps the columns of its `plain` reading. */

@@ -214,7 +214,7 @@ export async function findCarriedTo(
 }
 
 /** Money has moved for these, or has come back and is `decideSusulan`'s to send again. */
-const HAS_MOVED = meansSql('dibayar', 'tidak_diambil', 'kartu', 'gagal')
+const HAS_MOVED = meansSql('dibayar', 'tidak_diambil', 'kartu', 'gagal', 'dikembalikan')
 
 async function withoutReported(act: Act, file: HandedFile, orders: SentOrder[]): Promise<SentOrder[]> {
   let open = orders

@@ -5,6 +5,7 @@ import {
   type PayDay,
   type Payment,
   meaningOfReport,
+  meansUnknown,
 } from '../../../../benefits/pembayaran/public.ts'
 import { listPeriod, MONTHS_IN } from '../../../../core/aturan/owed-months.ts'
 import { PROGRAMS } from '../../../../core/aturan/load-programs.ts'
@@ -113,7 +114,7 @@ function isDoubt(payment: Payment): boolean {
   const meaning = meaningOfReport(payment)
   // a sender's own words for "not paid" may say that she has died or moved
   if (payment.keadaan === 'lain' && meaning === 'tertahan') return true
-  return ['dikeluarkan', 'tak_dikenal', 'tanpa_jumlah'].includes(meaning)
+  return meaning === 'dikeluarkan' || meansUnknown(payment)
 }
 
 function findComing([newest]: readonly BookRow[], month: string): Account['coming'] {

@@ -1,7 +1,7 @@
 import type { ComponentChildren, VNode } from 'preact'
 import {
   type BookRow,
-  meaningOfReport,
+  meansUnknown,
   meansFailed,
   type Payment,
 } from '../../../../benefits/pembayaran/public.ts'
@@ -134,9 +134,7 @@ function sayPaid(
   if (isPaid) return buku.sudah
   if (isWrittenOff) return buku.batal
   if (arrear === 'menunggu' || arrear === 'gagal') return buku.belum
-  return news.every((one) => ['dibayar', 'tanpa_jumlah', 'tak_dikenal'].includes(meaningOfReport(one)))
-    ? buku.tanpaKabar
-    : buku.belum
+  return news.every((one) => one.keadaan === 'dibayar' || meansUnknown(one)) ? buku.tanpaKabar : buku.belum
 }
 
 function sayNews(bahasa: Bahasa, { isCash, held }: Account, row: BookRow): string {
