@@ -5,7 +5,6 @@ import { runRecount } from '../../../src/benefits/pembayaran/reconcile/recount.t
 import { addPeriode } from '../../../src/core/periode/wib.ts'
 import { sendOffice } from '../cases.ts'
 import { createFamily, type Family } from '../aid/jawaban.ts'
-import { createMitra, createMitraApp } from '../aid/mitra.ts'
 import type { Occasion, Prepare } from './occasion.ts'
 import { readPaymentList } from '../aid/payment-list.ts'
 import { actor, DESA, runWithout } from '../regency.ts'
@@ -58,8 +57,8 @@ async function reportOf({ regency, periode, hari }: Occasion, nama: string): Pro
 }
 
 let closedMonths = 0
-let reporters = 0
-atFileStart(() => (closedMonths = reporters = 0))
+let words = 0
+atFileStart(() => (closedMonths = words = 0))
 
 /** What the acts about findings need (office-inputs.ts). */
 export const FINDING_INPUTS: Readonly<Record<string, Prepare>> = {
@@ -79,18 +78,13 @@ export const FINDING_INPUTS: Readonly<Record<string, Prepare>> = {
   },
   async explainKeadaan({ regency, periode, hari }) {
     const { nik } = await createFamily(regency, `Tak dikenal ${periode}`, DESA, { program: 'BPNT' })
-    const kode_mitra = `pelapor-${(reporters += 1)}`
-    const key = await createMitra(regency, { kode_mitra, kolom_mitra: ['nik'], hari_terakhir: hari })
-    await createMitraApp(regency).inject({
-      method: 'POST',
-      url: '/mitra/pembayaran',
-      headers: { authorization: `Bearer ${key}`, 'content-type': 'text/csv' },
-      payload: `nik,program,periode,keadaan,tanggal\n${nik},BPNT,${periode},KODE ${reporters},${hari}\n`,
-    })
-    const { rows } = await regency.testDb.owner.query(
-      'select kata_id from pembayaran join mitra using (mitra_id) where kode = $1',
-      [kode_mitra],
-    )
+    const table = `nik,program,periode,keadaan,tanggal\n${nik},BPNT,${periode},BELUM SALUR ${(words += 1)},${hari}\n`
+    const berkas_pembayaran = await regency.setara.berkas.put(Buffer.from(table), 'expires')
+    const peristiwa_id = randomUUID()
+    await sendOffice(regency, 'agus', recordPembayaran, { peristiwa_id, berkas_pembayaran })
+    const { rows } = await regency.testDb.owner.query('select kata_id from pembayaran where berkas_id = $1', [
+      peristiwa_id,
+    ])
     return { kata_id: rows[0].kata_id, arti_keadaan: 'diproses' }
   },
   async closeTahap({ regency, hari }) {

@@ -75,7 +75,8 @@ export const statusWordWork: Work = defineWork('arti_keadaan', {
     const answered = (await findWordAnswers(act)).map(({ kata_id }) => kata_id)
     const waiting = await findOpenWords(act, sql`${IS_UNASKED} and kata_id <> all (${answered}::uuid[])`)
     const [first] = waiting.toSorted((a, b) => a.sejak.getTime() - b.sejak.getTime())
-    return first ? [{ due: dueAfter(first.sejak, ANSWER_DAYS), jumlah: waiting.length }] : []
+    const subject = say('arti_keadaan.judul')
+    return first ? [{ due: dueAfter(first.sejak, ANSWER_DAYS), jumlah: waiting.length, subject }] : []
   },
 })
 
