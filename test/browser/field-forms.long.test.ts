@@ -166,7 +166,9 @@ test('a family of five is interviewed for DTSEN without a signal, and its sheet 
   await phone.choose('rekomendasi', 'Layak')
   await phone.tap('Lanjut', /^Selesai/)
   t.diagnostic(`${phone.taps} taps, without the place`)
+  await phone.rest()
   phone.setSignal(true)
+  await phone.send()
   await phone.see('Diterima dan dicatat')
   const headers = { cookie: `petugas=${await office.signIn('budi')}` }
   const { body } = await office.app.inject({

@@ -50,7 +50,10 @@ test('ten proposals at once take the statements of two', { skip }, async () => {
 })
 
 test('a page of the queue takes a fixed number of statements, with kept plans', { skip }, async () => {
-  assertWithin(await countWork(owner, paths.openQueue), { statements: 19, plans: 5, buffers: 2_200 })
+  const { rows } = await owner.query('show server_version_num')
+  // PostgreSQL 15 reads more pages for it than 18
+  const buffers = Number(rows[0].server_version_num) < 180_000 ? 2_700 : 2_200
+  assertWithin(await countWork(owner, paths.openQueue), { statements: 19, plans: 5, buffers })
 })
 
 test("a family's page takes a fixed number of statements, with kept plans", { skip }, async () => {

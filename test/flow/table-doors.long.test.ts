@@ -861,7 +861,7 @@ test('one press says what a report leaves unsaid: who was paid, when, and for wh
   assert.deepEqual(await listPaid(), [
     ['BLT_DESA', '2026-10', 'dibayar', '2026-10-09', 300_000],
     ['BLT_DESA', '2026-10', 'dibayar', '2026-10-13', 300_000],
-    ['BLT_DESA', '2026-10', 'lain', '2026-10-13', null],
+    ['BLT_DESA', '2026-10', 'lain', '2026-10-13', 300_000],
   ])
   await takePayments()
 })

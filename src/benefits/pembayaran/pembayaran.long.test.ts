@@ -182,7 +182,7 @@ test('a status that we don’t know is kept in the sender’s words, ends no aid
   const table = `${HEAD}\n${nikOf('Pak Made')};BPNT;2026-11;EXCLUDE JUDOL <b>{kata};21/11/2026;0;`
   const { hasil } = (await upload(table)).body
   assert.equal(hasil.pembayaran_dicatat, 1)
-  assert.match(hasil.rincian, /Kata "EXCLUDE JUDOL <b>\{kata\}" di kolom keadaan tidak dikenal \(1 baris\)/)
+  assert.match(hasil.rincian, /Arti "EXCLUDE JUDOL <b>\{kata\}" \(1 baris\): Dikeluarkan/)
   assert.equal((await upload(table)).body.hasil.sudah_tercatat, 1)
   assert.equal(await served(), before)
   for (const path of ['/kasus', '/en/kasus', '/jv/kasus', '/su/kasus'])

@@ -250,7 +250,7 @@ test('a note or a remark beside a name is asked at an act’s door too, however 
         await walkRows(chooseReading(survey, wanted, pinned), [], ({ baris }) => rows.push(baris))
         return rows.slice(0, 2)
       }
-      const unasked = chooseReading(survey, wanted).listUnasked('')
+      const unasked = chooseReading(survey, wanted).listUnasked('tanya')
       const { parameter = '', contoh } = unasked.find((one) => one.parameter.includes('kaki')) ?? {}
       assert.equal(contoh?.at(-1), `Baris 3: Siti Aminah${beside}`, note)
       assert.deepEqual(await firstRows(), [2, 3])

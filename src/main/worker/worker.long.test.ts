@@ -11,7 +11,7 @@ import { createTestDatabase } from '../../../test/support/database.ts'
 import { openDatabase } from '../../platform/db/pool.ts'
 import { roleUrls, withClient } from '../../platform/db/prepare-database.ts'
 import { enqueueImpor } from '../../intake/impor/impor-jobs.ts'
-import { startImpor } from '../../intake/impor/run-impor.ts'
+import { receiveImpor } from '../../intake/impor/run-impor.ts'
 import { runAct } from '../../platform/audit/act.ts'
 import { openKeystore } from '../../platform/keys/keys.ts'
 import { readChunks } from '../../platform/lib/formats/csv/csv-file.ts'
@@ -53,7 +53,11 @@ async function begin(name: string, text: string, hasJob = true): Promise<string>
   const path = join(home, name)
   writeFileSync(path, text)
   const input = { chunks: readChunks(path), nama_berkas: name, tanggal: '2026-11-21' }
-  const impor = await startImpor(deps, rina, input)
+  // so many proposals for one village are asked about
+  const { impor } = await receiveImpor(deps, rina, {
+    ...input,
+    said: { jawaban: { 'periksa.desa': 'lewati' } },
+  })
   if (hasJob) await runAct(setara, rina, (act) => enqueueImpor(act, impor))
   rmSync(path)
   return impor.impor_id
