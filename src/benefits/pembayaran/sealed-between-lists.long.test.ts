@@ -173,8 +173,13 @@ for (const [way, isAlone] of [
     const had = (await read('semua')).find((row) => row['nama_lengkap'] === 'Ani')
     await seal('Ani')
     await sendOffice(regency, 'budi', moveIndividu, {
-      ...{ peristiwa_id: randomUUID(), individu_id: people.get('Ani')?.individu_id, sekeluarga: true },
-      ...{ kode_desa: DESA_LAIN, alamat: 'Rumah Aman 1', mulai: '2026-11-27', bukti: 'Suratnya.' },
+      peristiwa_id: randomUUID(),
+      individu_id: people.get('Ani')?.individu_id,
+      sekeluarga: true,
+      kode_desa: DESA_LAIN,
+      alamat: 'Rumah Aman 1',
+      mulai: '2026-11-27',
+      bukti: 'Suratnya.',
     })
     assert.deepEqual(
       listChanges(await read('perubahan')).filter((one) => one.startsWith('Ani')),

@@ -17,7 +17,10 @@ export const IZIN = {
   ...{ nama_mitra: 'Bank Contoh', kode_mitra: 'bank-contoh', tujuan_data: 'Menyalurkan bantuan sembako' },
   ...{ dasar: 'PKS 7/2026', program_mitra: ['BPNT'], wilayah_mitra: 'Kabupaten Bogor' },
   kolom_mitra: ['nik', 'nama_lengkap', 'tanggal_lahir', 'kode_desa', 'desil', 'keluarga', 'bantuan'],
-  ...{ hari_terakhir: '2027-06-30', batas_semenit: 6000, cara_tanda: 'tanpa', membayar: 'ya' },
+  hari_terakhir: '2027-06-30',
+  batas_semenit: 6000,
+  cara_tanda: 'tanpa',
+  membayar: 'ya',
 }
 
 /** Ratna proposes a permission and Joko confirms it; without the ministry, Budi and Hendra. Returns the new partner's key. */

@@ -169,7 +169,7 @@ function showRow(
 }
 
 /** What a page of ticks is about. While there are several lists to choose from, each has a row with how many are unpaid. */
-export async function findLists(
+export async function findTickLists(
   act: Act,
   { wilayah }: PageDeps,
   state: State,

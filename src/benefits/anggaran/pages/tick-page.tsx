@@ -16,7 +16,7 @@ import { Marked } from '../../../platform/web/in-language.tsx'
 import { Sections } from '../../../core/perkara/sections.tsx'
 import { NameList, NameText } from './name-list.tsx'
 import { formatHandOut } from '../divide-lines.ts'
-import { findLists, readTicks, type TickRow, type TicksAsked } from './read-ticks.ts'
+import { findTickLists, readTicks, type TickRow, type TicksAsked } from './read-ticks.ts'
 import type { PageDeps } from '../../../core/perkara/office/page-deps.ts'
 
 /** A form that came back. Its errors are by `tanggal_serah`, by a row's key, or by `serah` for all rows. */
@@ -36,7 +36,7 @@ export async function showTicks(
   const { program, periode, desa, daftar } = asked
   const { anggaran } = state
   const title = say(asked.ralat ? 'salur.ralat_judul' : 'recordTunai')
-  const { handOut, choice } = await findLists(act, deps, state, { ...asked, dari, tahap })
+  const { handOut, choice } = await findTickLists(act, deps, state, { ...asked, dari, tahap })
   const place = daftar ? say('salur.daftar_khusus') : desa && deps.wilayah.nama(desa)
   const body = (
     <div class="month">

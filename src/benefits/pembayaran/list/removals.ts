@@ -19,7 +19,7 @@ interface Copied extends Place {
  * The rows that this receiver has and must stop paying, because their payee is sealed or their place is the head's. Each ends
  * as a mover's does, and says only what the receiver had. As the system.
  */
-export async function findRemovals(act: Act, part: Part, { held }: Split): Promise<Removal[]> {
+export async function findSealedRemovals(act: Act, part: Part, { held }: Split): Promise<Removal[]> {
   if (part.isi_daftar === 'dilindungi') return []
   const standing = await findStanding(act, part, held)
   if (standing.length === 0) return []

@@ -10,7 +10,7 @@ import type { Mark } from './mark.ts'
 import { readRecipients } from '../payees/read-recipients.ts'
 import type { Recipient, Written } from '../payees/recipients.ts'
 import { nameRemovals } from '../payees/name-lines.ts'
-import { findRemovals } from './removals.ts'
+import { findSealedRemovals } from './removals.ts'
 import { findSplit, recordSplit } from './split-list.ts'
 import { noteSent, type TakenList } from './take-penerima.ts'
 import { bookDownload } from '../recorded/book-download.ts'
@@ -133,7 +133,7 @@ async function* handOver(taken: Taken, written: Written, reader: Reader): AsyncG
   await asSystem((act) => correctLedger(act, part.kode_kabkota, part.program))
   const split = await asSystem((act) => findSplit(act, part))
   const order = await asSystem((act) => beginHandOver(act, part, split))
-  const removals = await asSystem((act) => findRemovals(act, part, split))
+  const removals = await asSystem((act) => findSealedRemovals(act, part, split))
   yield* readRecipients(run, taken, [regency], {
     mark,
     split,

@@ -187,7 +187,9 @@ test('the head is asked once about a partner’s unknown word, and can change he
   await sumUp()
   assert.equal(await countUndecided(), 0)
   const other = await ask('budi', 'POST', '/api/v1/pembayaran/explainKeadaan', {
-    ...{ peristiwa_id: randomUUID(), kata_id: randomUUID(), arti_keadaan: 'dibayar' },
+    peristiwa_id: randomUUID(),
+    kata_id: randomUUID(),
+    arti_keadaan: 'dibayar',
   })
   assert.equal(other.statusCode, 403)
 })

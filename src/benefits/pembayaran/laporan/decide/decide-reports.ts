@@ -8,7 +8,7 @@ import { matchRepeatedRow } from './match-repeated.ts'
 import { createUndatedMatcher } from './match-undated.ts'
 import { matchNewRow } from './match-new.ts'
 import { matchRewordedFailure } from './match-reworded.ts'
-import { findInstalments } from './find-instalments.ts'
+import { findSecondInstalments } from './find-second-instalments.ts'
 
 /** Decides of each report whether it is new, repeated, advanced or corrected. Locks its regency until the act ends. */
 export async function decideReports(act: Act, all: readonly Placed[], sending: Sending): Promise<Outcome[]> {
@@ -52,7 +52,7 @@ async function matchStored(
       if (match) matches.set(placed, match)
     }
   const repeats = [...matches.values()].filter((one) => one !== null)
-  for (const repeat of sending.isCorrection ? [] : await findInstalments(act, kode_kabkota, repeats))
+  for (const repeat of sending.isCorrection ? [] : await findSecondInstalments(act, kode_kabkota, repeats))
     matches.set(repeat.placed, matchInstalment(pool, repeat))
   for (const placed of all.filter((one) => !matches.has(one)).toSorted(byDay)) {
     await pace()

@@ -7,7 +7,7 @@ import { findScheme } from '../../reconcile/scheme.ts'
 import type { Outcome } from '../report-types.ts'
 
 /** Of the payments that repeat one of another day only for lack of a date: those whose amount is still owed. */
-export async function findInstalments(
+export async function findSecondInstalments(
   act: Act,
   kode_kabkota: string,
   outcomes: readonly Outcome[],
