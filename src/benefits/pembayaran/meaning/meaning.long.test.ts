@@ -109,13 +109,18 @@ test('for each word of failure, the living are paid again once, and the account 
 })
 
 test('BERHASIL is paid only beside an amount whose list has gone out', async (t) => {
-  const { add, decide, take, report, sumUp, upload } = await createDesk(t)
+  const { regency, add, decide, take, report, sumUp, upload } = await createDesk(t)
   const [paid, opened] = [await add('Cair'), await add('Burekol')]
   await decide(periode)
   assert.equal((await upload(tableOf([[paid, 'BERHASIL']]))).statusCode, 422)
   await take()
   await report([paid, 'BERHASIL'], [opened, 'BERHASIL', ''])
   assert.deepEqual(await sumUp(), [200, 200, 0, 0])
+  await upload(tableOf([[opened, 'BERHASIL']]).replace(`,${periode},`, ',2026-11,'))
+  const { rows } = await regency.testDb.owner.query(
+    `select keadaan, arti from pembayaran where periode = '2026-11'`,
+  )
+  assert.deepEqual(rows, [{ keadaan: 'lain', arti: 'disebut_dibayar' }], 'no list of that month has gone out')
 })
 
 test('a failure from before the list is sent again by that list alone', async (t) => {
@@ -192,6 +197,11 @@ test('the head is asked once about a partner’s unknown word, and can change he
     arti_keadaan: 'dibayar',
   })
   assert.equal(other.statusCode, 403)
+
+  await regency.testDb.owner.query(`insert into pembayaran_kata (kata_id, petugas_id, tanda, nomor, arti, kode_kabkota)
+    select kata_id, petugas_id, tanda, 3, 'gagal', kode_kabkota from pembayaran_kata where nomor = 2`)
+  await sumUp()
+  assert.equal(await countUndecided(), 0, 'an answer that Setara did not sign is none')
 })
 
 test('stored failures become tasks, unless they are answered or repaid; a forged meaning is found', async (t) => {
