@@ -2,6 +2,7 @@ import type { Act } from '../../platform/audit/act.ts'
 import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'
 import { comparePlaces, type Place, readPlace } from '../../core/penduduk/cells/read-place.ts'
 import { shownName } from '../../core/penduduk/individu.ts'
+import { findStatedByTeam } from './find-stated.ts'
 import { findNoticeGuardians } from './letter-guardians.ts'
 import type { Surat } from './surat.ts'
 
@@ -18,7 +19,8 @@ export interface Letter {
   hasWards: boolean
   /** The adult to whom it goes, if it is only about children. */
   guardian?: { individu_id: string; nama: string }
-  /** Null for a letter of a case team, which does not say where the person lives. */
+  /** False for a case team's neutral letter, which does not say where the person lives. */
+  hasAddress: boolean
   alamat: string | null
   place: Place
 }
@@ -30,7 +32,9 @@ export interface Letter {
 export async function arrangeLetters(act: Act, notices: readonly Surat[]): Promise<Letter[]> {
   const groups = [...Map.groupBy(notices.toSorted(compareMembers), (one) => one.surat_id).values()]
   const addressed = [...new Set(notices.flatMap((one) => (one.isOpen ? [one.individu_id] : [])))]
-  const facts = addressed.length === 0 ? null : await findFaktaBulk(act, addressed)
+  const stated = new Set(await findStatedByTeam(act, notices))
+  const located = [...new Set([...addressed, ...stated.values().map(({ individu_id }) => individu_id)])]
+  const facts = located.length === 0 ? null : await findFaktaBulk(act, located)
   const guardians = await findNoticeGuardians(act, addressed)
   const letters = groups.flatMap((own): Letter[] => {
     const hasWards = own.some(
@@ -41,9 +45,10 @@ export async function arrangeLetters(act: Act, notices: readonly Surat[]): Promi
     const adult = guardians.get(first.kabar_id)
     const reader =
       own.every((one) => guardians.get(one.kabar_id)?.individu_id === adult?.individu_id) && adult
+    const hasAddress = first.isOpen || own.every((one) => stated.has(one))
     const alamat =
       (reader && reader.kode_desa === first.kode_desa && reader.alamat) ||
-      (first.isOpen && own.map((one) => facts?.get(one.individu_id)?.alamat).find(Boolean)) ||
+      (hasAddress && own.map((one) => facts?.get(one.individu_id)?.alamat).find(Boolean)) ||
       null
     const isForFamily = !hasWards && own.some((one) => one.isDead || one.individu_id !== first.individu_id)
     const letter = {
@@ -52,6 +57,7 @@ export async function arrangeLetters(act: Act, notices: readonly Surat[]): Promi
       notices: own,
       isForFamily,
       hasWards,
+      hasAddress,
       alamat,
       place: readPlace(alamat),
     }

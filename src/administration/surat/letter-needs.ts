@@ -122,7 +122,8 @@ export async function findCarrying(act: Act, letters: readonly Letter[]): Promis
 }
 
 /** A case team's letter is neutral, unless it answers a report. */
-function isReasonOral({ kode, isOpen, isDead }: Surat): boolean {
+function isReasonOral({ kode, isOpen, isDead, isSealed }: Surat): boolean {
+  if (kode.startsWith('aduan.') && !isSealed) return false
   return !isOpen && !isDead && KABAR_RULES[kode].closed !== undefined && !kode.startsWith('perubahan.')
 }
 

@@ -1,6 +1,7 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { DAY_MS } from '../../platform/lib/duration.ts'
+import { TO_PHONE_ON_RECORD } from '../../core/kabar/kabar-rules.ts'
 import { isOvertakenSql } from '../../core/kabar/overtaken.ts'
 import { isOwedSql, MAY_BE_CLOSED, MAY_BE_OWED } from '../../core/kabar/paper.ts'
 import type { WilayahList } from '../../core/wilayah/wilayah.ts'
@@ -74,7 +75,7 @@ function isOwed(act: Act): RawBuilder<unknown> {
 function goesAlong(act: Act): RawBuilder<unknown> {
   return sql`k.ditunda_sampai is not null and ${isOwed(act)}
     or ${isForVillage(act)} and ${IS_WAITING} and k.dicetak_pada is null and k.dicetak_dinas is null
-    and k.kode not in ('usulan.janji', 'individu.kabar_duka')`
+    and k.kode <> all (${['usulan.janji', 'individu.kabar_duka', ...TO_PHONE_ON_RECORD]}::text[])`
 }
 
 function isLatelyPrinted(act: Act): RawBuilder<unknown> {

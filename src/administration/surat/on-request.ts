@@ -2,7 +2,7 @@ import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { inRegency } from '../../platform/db/citus.ts'
 import { say } from '../../platform/lib/language.ts'
-import { codesWhere, KABAR_RULES, SMS_ONLY } from '../../core/kabar/kabar-rules.ts'
+import { codesWhere, KABAR_RULES, SMS_ONLY, TO_PHONE_ON_RECORD } from '../../core/kabar/kabar-rules.ts'
 import { isOvertakenSql } from '../../core/kabar/overtaken.ts'
 import { isRecentSql } from '../../core/kabar/paper.ts'
 import type { Section } from '../../core/perkara/look.ts'
@@ -15,6 +15,7 @@ const CLOSED = codesWhere(({ closed }) => closed !== undefined)
 /** No case shows when these stop being true, so a later copy could mislead. */
 const PASSING = [
   ...SMS_ONLY,
+  ...TO_PHONE_ON_RECORD,
   ...Object.keys(KABAR_RULES).filter((kode) => /^(kuasa\.|penahanan\.|individu\.kabar_duka)/.test(kode)),
 ]
 
@@ -24,7 +25,7 @@ const FAMILY_MATTERS = '^(anggaran|jumlah|pbi)[.]'
 /** A person's recent notices, to print when she asks, or her family after her death. The copy has no ticket or PIN. */
 export async function findRequested(act: Act, individu_id: string): Promise<Surat[]> {
   const notices = await readNotices(act, await listRecent(act, individu_id), letterIdSql(sql`${individu_id}`))
-  return notices.map((one) => ({ ...one, tiket: null, kiriman_id: null }))
+  return notices.map((one) => ({ ...one, tiket: null, keyed_id: null }))
 }
 
 /** The link on the person's page. */

@@ -7,7 +7,8 @@ import type { WilayahList } from '../../core/wilayah/wilayah.ts'
 import { arrangeLetters, type Letter } from './arrange-letters.ts'
 import { findLetterIds, recordCetakan, recordOfficePrint, recordSent } from './cetakan-store.ts'
 import { recordPrintedDays } from './letter-days.ts'
-import { readDetails, shareKey } from './letter-details.ts'
+import { readDetails } from './letter-details.ts'
+import { giveLetterKeys } from './letter-keys.ts'
 import { findNoticeNeeds, pickRouted } from './letter-needs.ts'
 import { type LetterForm, readSharedForm, readShownForm } from '../../core/penduduk/akomodasi/letter-form.ts'
 import { type DeliverySheet, writeSheet } from './delivery-sheet.ts'
@@ -95,12 +96,12 @@ async function writeLetters(
   cetakan_id: string | null,
 ): Promise<Map<string, Formed[]>> {
   const letters: Letter[] = []
-  for (const letter of addressed) letters.push(await shareKey(act, letter))
+  for (const letter of addressed) letters.push(await giveLetterKeys(act, letter))
   const notices = letters.flatMap((one) => one.notices)
   const details = await readDetails(act, letters)
   await recordPrintedDays(act, letters, details)
   const stated = notices.filter((one) =>
-    one.isOpen ? details.isByOffice : details.outcomes.has(one.kabar_id),
+    one.isOpen ? details.isByOffice : details.statedByTeam.has(one.kabar_id),
   )
   if (cetakan_id !== null) await recordOfficePrint(act, cetakan_id, stated)
   const needsOf = await findNoticeNeeds(act, notices)

@@ -9,6 +9,7 @@ import { DTKS } from '../../core/kepesertaan/program-bantuan.ts'
 import { findFindings, type Findings } from '../../benefits/program/public.ts'
 import { findLastDay } from '../../oversight/keberatan/contest-aid.ts'
 import { findRemedy } from '../../oversight/keberatan/grant-keberatan.ts'
+import { openWish } from '../../records/perubahan/details.ts'
 import type { Surat } from './surat.ts'
 import { findTold } from '../../core/kabar/find-told.ts'
 
@@ -45,6 +46,7 @@ export async function readOutcomes(act: Act, notices: readonly Surat[]): Promise
     const perkara = rows.find(({ perkara_id }) => perkara_id === notice.perkara_id)
     if (!perkara) continue
     const { family, own } = splitPrograms(perkara.program)
+    const reason = await readReason(act, perkara, notice)
     found.set(notice.kabar_id, {
       jenis: perkara.jenis,
       status: perkara.status,
@@ -52,10 +54,16 @@ export async function readOutcomes(act: Act, notices: readonly Surat[]): Promise
       programs: [...family, ...own.map((one) => one.toUpperCase())],
       isPart: perkara.sebagian,
       limit: KABAR_RULES[notice.kode].kind === 'decision' ? await findTimeLimit(act, perkara) : null,
-      ...(await readReason(act, perkara, notice)),
+      ...reason,
+      kata: reason.kata ?? (await readAnswer(act, perkara)),
     })
   }
   return found
+}
+
+/** A report that a job has answered, as from a finding about a payment, has no words in its step. */
+async function readAnswer(act: Act, { perkara_id, jenis, status }: PerkaraRow): Promise<string | null> {
+  return jenis === 'perubahan' && status === 'dijawab' ? (await openWish(act, perkara_id)).hasil : null
 }
 
 async function findTimeLimit(act: Act, perkara: PerkaraRow): Promise<Outcome['limit']> {

@@ -208,7 +208,7 @@ test('the letter about a death says who has died, and the page tells of letters 
   const [letter] = await readLetters('rina')
   assert.deepEqual(
     [letter?.judul, letter?.kabar[0]?.hasil],
-    ['Kabar untuk Warsih', 'Mbah Karyo dicatat meninggal dunia.'],
+    ['Kabar untuk Mbah Karyo atau keluarganya', 'Mbah Karyo dicatat meninggal dunia.'],
   )
   assert.doesNotMatch((await print()).body, /cetakan lain/)
   await notify([individu_id], 'individu.berubah')

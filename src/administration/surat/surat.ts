@@ -17,6 +17,7 @@ import {
   waitsFor,
 } from './waiting.ts'
 import type { Route } from '../../core/penduduk/akomodasi/letter-form.ts'
+import type { HolderKind } from '../../core/perkara/citizen/tiket.ts'
 import { listCitizenKinds } from '../../core/perkara/steps.ts'
 import { VILLAGE_NAME, joinVillage } from '../../core/wilayah/former-villages.ts'
 
@@ -63,14 +64,21 @@ export interface Surat {
   alasan: string | null
   /** What has changed in the person's data, as it is stored. */
   berubah: string | null
-  /** The person's ticket of the case, unless somebody outside the family made the proposal. */
+  /** The person's own ticket of the case, never an outsider's. */
   tiket: string | null
   /** Its case has, or had, a key in common with others. */
   isJoined: boolean
-  /** What the ticket was made for: it gives the first PIN again. */
+  /** The case of the ticket. A referral for a NIK is read under its proposal. */
+  keyed_id: string | null
+  /** What the ticket was made for, and for whom: they give the first PIN again. */
   kiriman_id: string | null
-  /** The proposal came in a file, so that nobody has told the person a PIN. */
-  isFromFile: boolean
+  sebagai: HolderKind | null
+  /** Somebody outside the family made the proposal, and holds its first ticket. */
+  isFromOutsider: boolean
+  /** The proposal came from an outsider or in a file, so that only a letter tells the person a PIN. */
+  lacksReceipt: boolean
+  /** The village entered the proposal and knows its PIN. She may have been named in a meeting, and never have got it. */
+  isFromVillage: boolean
   /** The keyed hash of the PIN; null when there was none yet. */
   pin_bi: Buffer | null
 }
@@ -162,18 +170,26 @@ export async function readNotices(
       i.protection_level <> 'biasa' as "isSealed", ${IS_PRINTED} as "isPrinted", k.cetakan_dinas_id is not null as "isPrintedByOffice",
       k.antar, k.berubah, k.dicetak_dinas is not null as "isShut", ${WAITS_SINCE} as "waitsSince",
       ${IS_BY_OFFICE} as "isCarriedByOffice",
-      coalesce(p.jenis = 'usulan' and p.kanal = 'impor', false) as "isFromFile", t.kunci is not null as "isJoined"
+      r.perkara_id as keyed_id, t.sebagai, t.kunci is not null as "isJoined", o.ada is not null as "isFromOutsider",
+      coalesce(r.jenis = 'usulan' and r.kanal = 'impor', false) or o.ada is not null as "lacksReceipt",
+      coalesce(r.jenis = 'usulan' and t.lewat = 'desa', false) as "isFromVillage"
     from ${NOTICES}
     ${joinVillage(sql`k.kode_desa`)}
     left join anggota_keluarga m on m.individu_id = k.individu_id and m.kode_kabkota = k.kode_kabkota and m.sampai is null
     left join perkara p on p.perkara_id = k.perkara_id and p.kode_kabkota = k.kode_kabkota
+    left join perkara r on r.kode_kabkota = k.kode_kabkota
+      and r.perkara_id = case when p.jenis = 'rujukan' then p.akar_id else p.perkara_id end
     left join lateral (
-      select t.kiriman_id, t.pin_bi, t.kunci, case
-        when t.kunci is not null and k.kode <> all (${LETTER_ONLY}::text[]) and ${IS_UNDER_KEY} then t.kunci
+      select true as ada from tiket t
+      where t.perkara_id = r.perkara_id and t.kode_kabkota = k.kode_kabkota and r.jenis = 'usulan' and t.pengusul = 'lain'
+      limit 1) o on true
+    left join lateral (
+      select t.kiriman_id, t.sebagai, t.pin_bi, t.kunci, t.lewat, case
+        when t.kunci is not null and (r.jenis = 'usulan' or k.kode <> all (${LETTER_ONLY}::text[])) and ${IS_UNDER_KEY} then t.kunci
         when t.asal_id is null or t.pin_bi is not null then t.tiket end as tiket
       from tiket t
-      where t.perkara_id = k.perkara_id and t.kode_kabkota = k.kode_kabkota and t.pengusul is distinct from 'lain'
-        and t.sebagai = case when p.jenis = any (${bySubjek}::text[]) then 'subjek' else 'pembuat' end
+      where t.perkara_id = r.perkara_id and t.kode_kabkota = k.kode_kabkota and t.pengusul is distinct from 'lain'
+        and t.sebagai = case when r.jenis = any (${bySubjek}::text[]) then 'subjek' else 'pembuat' end
       order by t.created_at limit 1) t on true
     where k.kabar_id = any (${ids}::uuid[])
     order by k.created_at, k.kabar_id`.execute(act.tx)

@@ -92,6 +92,11 @@ export function letterIdSql(within: RawBuilder<unknown>): RawBuilder<string> {
 export const IS_PRINTED = sql`(k.cetakan_id is not null and k.dicetak_pada is not null
   and (${IS_OPEN} or k.surat_id = md5(k.cetakan_id::text || 'tim ' || k.individu_id::text)::uuid))`
 
+/** A job has sent the answer to a complaint about a payment, so no officer has worked on her case. Any verifier brings it. */
+const ANSWERS_FINDING = sql`(k.pembawa = 'tim' and i.protection_level = 'biasa' and (k.kode like 'aduan.%'
+  or k.kode = 'perubahan.kabar' and exists (select from peristiwa e where e.perkara_id = k.perkara_id
+    and e.kode_kabkota = k.kode_kabkota and e.tindakan = 'followPerubahan' and e.ke = 'dijawab')))`
+
 /** Does the village office hand over this officer's letters? The others are those of a case team. */
 export function isVillage({ actor }: Pick<Act, 'actor'>): boolean {
   return NEIGHBOURS.includes(actor.peran)
@@ -117,7 +122,8 @@ export function isCarriedBy(act: Act): RawBuilder<unknown> {
   const ofTeam = sql`k.pembawa = 'tim' and ${caresFor(act)}`
   if (!PRINTERS.includes(peran)) return sql`${regency} and ${ofTeam}`
   // the first condition is that of the index kabar_kantor
-  const own = sql`(k.pembawa = 'tim' or k.antar is not null) and (${ofTeam} or ${IS_OPEN} and ${IS_BY_OFFICE})`
+  const own = sql`(k.pembawa = 'tim' or k.antar is not null)
+    and (${ofTeam} or ${IS_OPEN} and ${IS_BY_OFFICE} or ${peran === 'verifikator' ? ANSWERS_FINDING : sql`false`})`
   const late = new Date(act.now.getTime() - LETTER_DAYS * DAY_MS)
   return peran === 'kepala_opd'
     ? sql`${regency} and (k.created_at <= ${late} and ${WAITS_SINCE} <= ${late} or ${own})`

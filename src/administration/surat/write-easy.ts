@@ -21,6 +21,7 @@ import { type LetterAid, listStatedAid } from './read-letter-aid.ts'
 import type { Outcome } from './read-outcome.ts'
 import type { Surat } from './surat.ts'
 import {
+  dropPinAdvice,
   isForecast,
   isHeadline,
   isPaidOut,
@@ -33,6 +34,7 @@ import {
   writeEnding,
   writeLocal,
 } from './write-messages.ts'
+import { sayProposed, writeUnasked } from './write-unasked.ts'
 
 /** One fact of the easy letter: a picture (SVG), and a sentence a line. */
 export interface EasyRow {
@@ -94,6 +96,7 @@ export function writeEasy(bahasa: Bahasa, letter: Letter, details: Details): Eas
     ({ individu_id }) => individu_id,
   )
   const rows = [
+    row('letter', sayProposed(bahasa, letter)),
     ...writeSome(true),
     ...writeAllReceived(bahasa, aid, details, surat_id),
     ...local.flatMap((one) => [result('letter', one.hasil), ...writeWorth(bahasa, one, 'day')]),
@@ -148,6 +151,10 @@ function writeNotice(bahasa: Bahasa, notice: Surat, details: Details): EasyRow[]
   const { suratMudah: words } = wordsIn(bahasa)
   const { kode, isOpen, kabar_id } = notice
   const outcome = outcomes.get(kabar_id)
+  // an officer's own words stand in the full letter only
+  const unasked = !EASY[kode] && writeUnasked(bahasa, notice, details)
+  if (unasked)
+    return [result('letter', unasked.hasil), row('paper', unasked.kata), row('speak', unasked.alasan)]
   if (!isOpen && !outcome) return [result('letter', words.netral)]
   const changed = sayChanges(bahasa, notice, changes.get(kabar_id))
   if (changed) return [result('paper', changed), row('speak', formatText(bahasa, 'suratUbah.keliru'))]
@@ -164,7 +171,7 @@ function writeNotice(bahasa: Bahasa, notice: Surat, details: Details): EasyRow[]
     const why = outcome?.criterion ? [writeFindings(bahasa, outcome.criterion), ...reason.slice(1)] : reason
     return [result(picture, ...news), ...why, ...steps]
   }
-  if (!KABAR_RULES[kode].closed) return [row('letter', sayKabar(bahasa, kode))]
+  if (!KABAR_RULES[kode].closed) return [row('letter', dropPinAdvice(sayKabar(bahasa, kode)))]
   const { hasil, kata } = writeDecision(bahasa, notice, details, false)
   const isListed = hasil && outcome?.status === 'ditetapkan' && outcome.programs.join() === DTKS
   // "this does not yet mean aid" would contradict the aid above it

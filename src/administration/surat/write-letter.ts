@@ -13,6 +13,7 @@ import { listStatedAid } from './read-letter-aid.ts'
 import type { Surat } from './surat.ts'
 import { type EasyRow, writeEasy } from './write-easy.ts'
 import {
+  dropPinAdvice,
   isHeadline,
   isPaidOut,
   joinSentences,
@@ -26,6 +27,7 @@ import {
   writeEnding,
   writeLocal,
 } from './write-messages.ts'
+import { isOwnDeath, sayProposed, writeUnasked } from './write-unasked.ts'
 
 /** The data of one letter in one language, in kabar.typ. Only `judul`, `tempat` and `lipat` show when it is folded. */
 interface Written {
@@ -82,12 +84,12 @@ export function writeLetter(
   }))
 }
 
-/** What a case team brings does not say where the person lives, nor what it is about, unless it answers a report. */
+/** What a case team brings does not say where the person lives, nor what it is about, unless `findStatedByTeam` allows it. */
 function writeIn(bahasa: Bahasa, letter: Letter, details: Details, wilayah: WilayahList): Written {
   const { suratKabar: words } = wordsIn(bahasa)
-  const { first, notices, isForFamily, alamat } = letter
-  const desa = first.isOpen ? wilayah.path(first.kode_desa).slice(-2).toReversed() : []
-  const isStated = first.isOpen || notices.some(({ kabar_id }) => details.outcomes.has(kabar_id))
+  const { first, notices, alamat } = letter
+  const desa = letter.hasAddress ? wilayah.path(first.kode_desa).slice(-2).toReversed() : []
+  const isStated = first.isOpen || notices.some(({ kabar_id }) => details.statedByTeam.has(kabar_id))
   const office = isStated ? details.offices.get(first.kode_kabkota) : undefined
   const newest = new Date(Math.max(...notices.map(({ created_at }) => created_at.getTime())))
   const writeSome = (some: readonly Surat[]): Written['kabar'] =>
@@ -103,39 +105,59 @@ function writeIn(bahasa: Bahasa, letter: Letter, details: Details, wilayah: Wila
   if (said.some(({ keberatan }) => keberatan)) advice.push(words.keberatan[first.isOpen ? 'cara' : 'caraTim'])
   if (notices.some((one) => sayChanges(bahasa, one, details.changes.get(one.kabar_id))))
     advice.push(formatText(bahasa, 'suratUbah.keliru'))
+  const tickets = writeTickets(bahasa, letter, details)
   const carrier = first.isOpen ? 'desa' : 'tim'
+  // the office gives no new PIN for an objection
+  const mayRenew = tickets !== null && !notices.every(({ kode }) => kode.startsWith('sanggahan.'))
   const ask = notices.every(({ isDead }) => isDead)
     ? words.tanyaKeluarga[carrier]
-    : words.tanya[first.isOpen && details.isByOffice ? 'dinas' : carrier]
+    : fill(words.tanya[first.isOpen && details.isByOffice ? 'dinas' : carrier], {
+        pin: mayRenew ? 'ada' : 'tanpa',
+      })
+  const proposed = sayProposed(bahasa, letter)
   return {
     bahasa,
-    judul: fill(isForFamily ? words.judulKeluarga : letter.guardian ? words.judulWali : words.judul, {
-      nama: letter.guardian?.nama ?? formatName(bahasa, first),
-      anak: formatName(bahasa, first),
-    }),
+    judul: writeTitle(bahasa, letter),
     tempat: [alamat?.replaceAll(/\s+/g, ' '), ...desa].filter(Boolean).join(', '),
     lipat: words.lipat,
     kop: office?.kop ?? [],
     alamat: office?.alamat ?? '',
     tanggal: formatTanggalOf(bahasa, details.isByOffice ? details.now : newest),
-    kabar: [...said, ...advice.map((kata) => ({ ...NO_MESSAGE, nama: null, kata }))],
-    tiket: writeTickets(bahasa, letter, details)?.split(BOLD) ?? [],
+    kabar: [
+      ...(proposed ? [{ ...NO_MESSAGE, nama: null, kata: proposed }] : []),
+      ...said.map((one) => (tickets === null && one.kata ? { ...one, kata: dropPinAdvice(one.kata) } : one)),
+      ...advice.map((kata) => ({ ...NO_MESSAGE, nama: null, kata })),
+    ],
+    tiket: tickets?.split(BOLD) ?? [],
     tanya: joinSentences(ask, first.isOpen && words.dariRumah, words.gratis),
     terjemahan: bahasa === 'id' ? null : words.terjemahan,
     lembar: fill(words.lembar, { nomor: '#1', semua: '#2' }),
   }
 }
 
+function writeTitle(bahasa: Bahasa, { first, notices, isForFamily, guardian }: Letter): string {
+  const { suratKabar: words } = wordsIn(bahasa)
+  // she may be alive, so she may open it too; one in her own form may hold private notices, and stays hers alone
+  const reported = notices.find((one) => one.isOpen && one.antar === null && isOwnDeath(one))
+  if (reported) return fill(words.judulWafat, { nama: reported.nama_lengkap ?? '' })
+  const anak = formatName(bahasa, first)
+  const title = isForFamily ? words.judulKeluarga : guardian ? words.judulWali : words.judul
+  return fill(title, { nama: guardian?.nama ?? anak, anak })
+}
+
 /** The same message for several people is said once, with their names. */
 function writeNotices(bahasa: Bahasa, letter: Letter, details: Details): Written['kabar'] {
   const { notices, isForFamily } = letter
+  const dead = new Set(notices.filter(isOwnDeath).map(({ nama_lengkap }) => nama_lengkap))
   const said = notices
+    // the family's notice would say the same death again
+    .filter(({ kabar_id }) => !dead.has(details.deaths.get(kabar_id) ?? ''))
     .map((notice) => ({ notice, message: writeMessage(bahasa, notice, details, isForFamily) }))
     .filter(({ message }) => Object.values(message).some(Boolean))
   return [...Map.groupBy(said, ({ message }) => JSON.stringify(message)).values()].flatMap((same) => {
     const people = new Map(same.map(({ notice }) => [notice.individu_id, formatName(bahasa, notice)]))
     // the reader's name above a death would read as that of the dead
-    const isDeath = same.some(({ notice }) => details.deaths.has(notice.kabar_id))
+    const isDeath = same.some(({ notice }) => details.deaths.has(notice.kabar_id) || isOwnDeath(notice))
     const nama =
       isAboutSeveral(letter) && !isDeath ? new Intl.ListFormat(bahasa).format(people.values()) : null
     return same.slice(0, 1).map(({ message }) => ({ ...message, nama }))
@@ -146,6 +168,8 @@ function writeMessage(bahasa: Bahasa, notice: Surat, details: Details, isForFami
   const { outcomes, changes, deaths, newDays, isByOffice } = details
   const { isOpen, isDead, kabar_id } = notice
   const outcome = outcomes.get(kabar_id)
+  const unasked = writeUnasked(bahasa, notice, details)
+  if (unasked) return unasked
   if (!isOpen && !outcome)
     return { ...NO_MESSAGE, kata: formatText(bahasa, `suratKabar.${isDead ? 'netralKeluarga' : 'netral'}`) }
   const nama = deaths.get(kabar_id)
@@ -226,11 +250,12 @@ function writeTickets(bahasa: Bahasa, letter: Letter, { pins, host, isByOffice }
   const { notices } = letter
   const holders = new Map<string, Surat>()
   for (const one of notices) {
-    const { tiket, kode, isDead, isFromFile, isPrintedByOffice } = one
+    const { tiket, kode, isDead, lacksReceipt, isPrintedByOffice } = one
     if (!tiket || isDead || holders.has(tiket)) continue
     // a new ticket is of no use without the PIN, which only the office's letter may have
-    const isNew = LETTER_ONLY.includes(kode) || (isFromFile && isPrintedByOffice && !isByOffice)
-    if (pins.has(tiket) || !isNew) holders.set(tiket, one)
+    const isNew = LETTER_ONLY.includes(kode) || (lacksReceipt && isPrintedByOffice && !isByOffice)
+    const hasEnded = one.pin_bi === null && !one.isJoined && !lacksReceipt
+    if (pins.has(tiket) || !(isNew || hasEnded)) holders.set(tiket, one)
   }
   if (holders.size === 0) return null
   const isOwn =

@@ -65,7 +65,7 @@ export function isForecast({ alasan }: Surat): boolean {
 
 /** In the office's letter a loss, an answer or a death stands before the aid that is granted; a listing and other news after it. */
 export function isHeadline({ kode, alasan, kabar_id }: Surat, { outcomes, isByOffice }: Details): boolean {
-  if (!isByOffice || kode === 'individu.kabar_duka') return true
+  if (!isByOffice || KABAR_RULES[kode].toFamily === 'duka' || kode === 'usulan.layak') return true
   if (kode !== 'penetapan.hasil') return KABAR_RULES[kode].closed !== undefined
   return alasan === 'nilai.turun' || outcomes.get(kabar_id)?.status.startsWith('tidak_') === true
 }
@@ -184,6 +184,11 @@ export function writeEnding(
 /** A notice's first sentence names no programme, because others may read an SMS. */
 export function nameEnding(notice: string, ending: string | null): string {
   return ending ? joinSentences(ending, ...splitSentences(notice).slice(1)) : notice
+}
+
+/** A notice is written for an SMS, which sends its reader to the ticket. Not every letter has one. */
+export function dropPinAdvice(text: string): string {
+  return joinSentences(...splitSentences(text).filter((one) => !one.includes('PIN')))
 }
 
 function splitSentences(text: string): string[] {

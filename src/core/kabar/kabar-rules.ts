@@ -12,6 +12,8 @@ export interface KabarRule {
   only?: 'letter' | 'sms'
   /** It also goes to the telephone on record of somebody who did not ask for SMS. */
   isToRecord?: true
+  /** Its SMS only announces the letter. */
+  isFollowed?: true
   /** It never shares a letter with another person's notices. */
   isPrivate: boolean
   /** What the village may not read, so that the social office prints a letter with it: the reason, or the result as well. */
@@ -53,6 +55,8 @@ export const KABAR_RULES: Readonly<Record<KodeKabar, KabarRule>> = {
   'usulan.perlu_dilengkapi': { kind: 'task', isPrivate: false, during: ['perlu_dilengkapi'] },
   'usulan.belum_ditemui': { kind: 'task', isPrivate: false, during: ['diajukan', 'daftar_akhir', 'perlu_verifikasi_ulang'] },
   'usulan.janji': { kind: 'task', isPrivate: true, during: ['diajukan', 'daftar_akhir', 'perlu_verifikasi_ulang'] },
+  // only to somebody whom another person proposed, so that she gets a ticket of her own
+  'usulan.layak': { kind: 'decision', only: 'letter', isPrivate: false, during: ['layak', 'lolos_daerah', 'menunggu_pengesahan', 'disahkan', ...SENT] },
   'usulan.tidak_disepakati': { kind: 'decision', paper: true, isPrivate: false, closed: 'reason', during: ['tidak_disepakati'] },
   'usulan.tidak_layak': { kind: 'decision', paper: true, isPrivate: false, closed: 'reason', during: ['tidak_layak'] },
   'usulan.ditarik': { kind: 'decision', isPrivate: false, during: ['ditarik'], toFamily: 'usulan' },
@@ -66,7 +70,7 @@ export const KABAR_RULES: Readonly<Record<KodeKabar, KabarRule>> = {
   'usulan.menunggu_nik': { kind: 'news', isPrivate: false, during: ['menunggu_nik'] },
   'rujukan.kurang': { kind: 'task', isPrivate: false, during: ['dibuka'] },
   'rujukan.selesai': { kind: 'news', isPrivate: false, during: ['selesai'] },
-  'sanggahan.jawab': { kind: 'task', isPrivate: true, during: ['menunggu_jawaban'], toFamily: 'diperiksa' },
+  'sanggahan.jawab': { kind: 'task', isFollowed: true, isPrivate: true, during: ['menunggu_jawaban'], toFamily: 'diperiksa' },
   'sanggahan.kunjungan': { kind: 'task', isPrivate: true, during: ['menunggu_kunjungan'] },
   'sanggahan.hasil': { kind: 'decision', isPrivate: true, during: ['terbukti', 'tidak_terbukti', 'tidak_cukup_bukti', 'ditarik', 'diskriminatif'] },
   'perubahan.diubah': { kind: 'decision', isPrivate: false, during: ['diubah'] },
@@ -77,8 +81,9 @@ export const KABAR_RULES: Readonly<Record<KodeKabar, KabarRule>> = {
   // the only way in which somebody learns of a change that they did not ask for
   'individu.berubah': { kind: 'decision', isPrivate: false, during: null },
   'individu.kabar_duka': { kind: 'task', isPrivate: false, during: null, toFamily: 'duka' },
-  'individu.dikabarkan_meninggal': { kind: 'news', only: 'sms', isToRecord: true, isPrivate: true, during: null },
-  'individu.tercatat_meninggal': { kind: 'news', only: 'sms', isToRecord: true, isPrivate: true, during: null },
+  // on paper these two share the family's envelope
+  'individu.dikabarkan_meninggal': { kind: 'task', isToRecord: true, isPrivate: false, during: null },
+  'individu.tercatat_meninggal': { kind: 'task', isToRecord: true, isPrivate: false, during: null, toFamily: 'duka' },
   'individu.masih_hidup': { kind: 'decision', isPrivate: false, during: null },
   'keberatan.diterima': { kind: 'news', isPrivate: true, during: ['diajukan', 'ditelaah'] },
   'keberatan.diteruskan': { kind: 'news', isPrivate: true, during: ['diteruskan'] },

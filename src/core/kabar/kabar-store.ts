@@ -7,7 +7,7 @@ import { findNeeds } from '../penduduk/akomodasi/akomodasi-store.ts'
 import { chooseRoute } from '../penduduk/akomodasi/letter-form.ts'
 import type { StoredChange } from './changes.ts'
 import type { KodeKabar, Pembawa } from './kabar.ts'
-import { LETTER_ONLY, NEWS, SMS_ONLY } from './kabar-rules.ts'
+import { KABAR_RULES, LETTER_ONLY, NEWS, SMS_ONLY, TO_PHONE_ON_RECORD } from './kabar-rules.ts'
 import { LACKS_REASON } from './paper.ts'
 import { findBorrowers } from './sms-target.ts'
 import { hasNeedsRecordSql } from '../penduduk/akomodasi/find-recorded.ts'
@@ -73,10 +73,10 @@ export async function insertKabar(act: Act, list: readonly NewKabar[]): Promise<
     from individu i where i.individu_id = any (${list.map((row) => row.individu_id)}::uuid[])
       and ${inRegency(act.tx, 'i')}`.execute(act.tx)
   const known = new Map(rows.map((row) => [row.individu_id, row]))
-  const told = list.filter(({ individu_id, kode, isToRecord }) => {
+  const told = list.filter(({ individu_id, kode }) => {
     const one = known.get(individu_id)
     if (isVillageRegister(act) && !SENT_BY_VILLAGE.includes(kode)) return false
-    return !one?.isVoid && (one?.hasSms || isToRecord || !SMS_ONLY.includes(kode))
+    return !one?.isVoid && (one?.hasSms || !SMS_ONLY.includes(kode))
   })
   const needs = await findNeeds(
     act,
@@ -112,7 +112,9 @@ async function markFollowed<
   )
   return notices.map((one) => ({
     ...one,
-    menyusul: mayFollow(one) && borrowers.has(one.individu_id),
+    menyusul:
+      (one.kanal === 'sms' && KABAR_RULES[one.kode].isFollowed) ||
+      (mayFollow(one) && borrowers.has(one.individu_id)),
   }))
 }
 
@@ -123,7 +125,7 @@ function chooseKanal(
 ): 'sms' | 'surat' | 'halaman' {
   if (NEWS.includes(kode) || isNews || corrects === 'news') return person?.hasSms ? 'sms' : 'halaman'
   // an SMS speaks to the person; only the report of their death must reach their telephone, because it may be false
-  const isForFamily = person?.isDead && kode !== 'individu.kabar_duka'
+  const isForFamily = person?.isDead && kode !== 'individu.kabar_duka' && !TO_PHONE_ON_RECORD.includes(kode)
   const needsPaper = LETTER_ONLY.includes(kode) || corrects === 'letter' || isForFamily
   return person?.hasSms && !needsPaper ? 'sms' : 'surat'
 }

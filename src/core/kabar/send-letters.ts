@@ -7,7 +7,7 @@ import { NEWS, SMS_ONLY } from './kabar-rules.ts'
 import { isOvertakenSql } from './overtaken.ts'
 import { isOwedSql, isRecentSql, MAY_BE_OWED } from './paper.ts'
 import { FALLBACK, type KabarKey, recordOutcome } from './record-report.ts'
-import { CHOSE_WHATSAPP } from './sms-target.ts'
+import { CHOSE_WHATSAPP, TAKES_SMS } from './sms-target.ts'
 import { isReachableSql, type WithPurpose } from './testers.ts'
 import { IS_WITHHELD } from './withheld.ts'
 
@@ -107,7 +107,7 @@ async function turnSome(act: Act, register: WithPurpose, { hasSms, hasWhatsapp }
   const answered = new Date(now.getTime() - ANSWER_MINUTES * 60_000)
   const { rows } = await sql<{ kabar_id: string }>`
     select p.kabar_id from kabar p
-    left join sms_tujuan t on t.individu_id = p.individu_id and t.kode_kabkota = p.kode_kabkota and t.berhenti is null
+    left join sms_tujuan t on t.individu_id = p.individu_id and t.kode_kabkota = p.kode_kabkota and ${TAKES_SMS}
     left join sms_kirim k on k.kabar_id = p.kabar_id and k.kode_kabkota = p.kode_kabkota
     where p.kanal = 'sms' and p.status = 'antre' and p.kode <> all (${SMS_ONLY}::text[])
       and (k.waktu is null or k.waktu <= ${answered})

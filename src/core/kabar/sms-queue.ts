@@ -2,10 +2,9 @@ import { sql, type RawBuilder } from 'kysely'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
-import { TO_PHONE_ON_RECORD } from './kabar-rules.ts'
 import { isOvertakenSql } from './overtaken.ts'
 import { SMS_TRIES } from './send-letters.ts'
-import { NEVER_ASKED } from './sms-target.ts'
+import { TAKES_SMS } from './sms-target.ts'
 import { IS_WITHHELD } from './withheld.ts'
 
 export const DUE_SMS = sql`
@@ -13,8 +12,7 @@ export const DUE_SMS = sql`
   join sms_tujuan t using (individu_id, kode_kabkota)
   left join sms_kirim k using (kabar_id, kode_kabkota)
   where p.kanal = 'sms' and p.status = 'antre' and k.hasil is null
-    and (t.berhenti is null or t.berhenti = ${NEVER_ASKED} and p.kode = any (${TO_PHONE_ON_RECORD}::text[]))
-    and not ${isOvertakenSql('p')} and not ${IS_WITHHELD}
+    and ${TAKES_SMS} and not ${isOvertakenSql('p')} and not ${IS_WITHHELD}
     and (k.percobaan is null or (k.diterima is null and k.percobaan < ${sql.lit(SMS_TRIES)}
       and k.waktu < jam() - interval '5 minutes' * (2 ^ (k.percobaan - 1))))`
 

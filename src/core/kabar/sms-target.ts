@@ -9,6 +9,7 @@ import { insertRows } from '../../platform/db/insert-rows.ts'
 import type { Keystore } from '../../platform/keys/keys.ts'
 import { openedSubjectKey, openSubjectKeys } from '../../platform/keys/keys-store.ts'
 import type { Bahasa } from '../../platform/lib/words/words.ts'
+import { TO_PHONE_ON_RECORD } from './kabar-rules.ts'
 
 /**
  * Telephone numbers are found by a keyed hash. It differs from the hashes of other telephone columns, so the tables
@@ -48,6 +49,10 @@ export async function saveTarget(act: Act, targets: readonly SmsTarget[]): Promi
 
 /** `berhenti` of a number that never asked for notices. Like a stopped one it gets none, except those with `isToRecord`. */
 export const NEVER_ASKED = '-infinity'
+
+/** Target `t` takes notice `p`. */
+export const TAKES_SMS = sql`(t.berhenti is null
+  or t.berhenti = ${NEVER_ASKED} and p.kode = any (${TO_PHONE_ON_RECORD}::text[]))`
 
 /**
  * Keeps the telephone on record for such a notice, without subscribing it. False when the person has chosen a number of their own,

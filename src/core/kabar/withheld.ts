@@ -48,7 +48,7 @@ export async function releaseCase(act: Act, { perkara_id, individu_id }: SecretC
 /** Case `c` asks for a safe house or for rehabilitation. It is secret without being marked so, and may find its person late. */
 const IS_SECRET_SERVICE = sql`c.jenis = 'pelayanan' and c.jalur = 'khusus'`
 
-/** Is notice `p` kept from target `t`? The report of a death is not: it must reach her however it was sent. */
+/** Is notice `p` kept from target `t`? */
 export const IS_WITHHELD = sql`(p.perkara_id is not null and p.kode <> all (${SMS_ONLY}::text[])
   and exists (select from perkara c where c.perkara_id = p.perkara_id and c.kode_kabkota = p.kode_kabkota
     and (array[c.perkara_id, c.akar_id] && t.tanpa_perkara or ${IS_SECRET_SERVICE} and c.segel = 0)))`

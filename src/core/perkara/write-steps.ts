@@ -8,6 +8,7 @@ import { insertRows } from '../../platform/db/insert-rows.ts'
 import { WHOLE_NATION } from '../../platform/db/installation/layanan.ts'
 import { findPembawa } from '../kabar/kabar.ts'
 import { type DaysOffOf, findDaysOffBulk } from '../periode/holidays.ts'
+import { dropKnownEligible } from '../kabar/drop-known-eligible.ts'
 import { dropUnaware } from '../kabar/drop-unaware.ts'
 import { insertKabar } from '../kabar/kabar-store.ts'
 import { createSubjectKeys, openSubjectKeys } from '../../platform/keys/keys-store.ts'
@@ -302,5 +303,5 @@ async function tellKabar(act: Act, declared: CaseAct, taken: readonly Taken[]): 
       ? [{ ...perkara, individu_id, kode, pembawa: findPembawa(perkara), alasan: input.alasan ?? null }]
       : []
   })
-  await insertKabar(act, await dropUnaware(act, told))
+  await insertKabar(act, await dropUnaware(act, await dropKnownEligible(act, told)))
 }

@@ -83,6 +83,7 @@ export const usulan = defineKind('usulan', {
   },
   kabar: {
     perlu_dilengkapi: 'usulan.perlu_dilengkapi',
+    layak: 'usulan.layak',
     tidak_disepakati: 'usulan.tidak_disepakati',
     tidak_layak: 'usulan.tidak_layak',
     disahkan: 'usulan.disahkan',

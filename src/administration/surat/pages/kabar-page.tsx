@@ -187,7 +187,7 @@ function Villages({ letters, cetakan_id, kode_desa }: Props): VNode | null {
 function Row({ letter, carrying, hasVillages, now }: { letter: Letter } & Props): VNode {
   const { first, alamat, surat_id, notices } = letter
   const text = formatAddressee(letter)
-  const place = [alamat, hasVillages && first.isOpen && first.desa].filter(Boolean).join(', ')
+  const place = [alamat, hasVillages && letter.hasAddress && first.desa].filter(Boolean).join(', ')
   const people = new Set(notices.map((one) => one.individu_id)).size
   const href = hrefOf(first)
   const own = carrying.get(surat_id)

@@ -11,6 +11,7 @@ import { openCase } from '../../../../test/support/browser.ts'
 import { caseWeb } from '../../../../test/support/citizen/case-web.ts'
 import { createSampleApp, LOOSE } from '../../../../test/support/citizen/citizen-app.ts'
 import { createTestDatabase } from '../../../../test/support/database.ts'
+import { readLetterTexts } from '../../../../test/support/files/pdf-text.ts'
 import { readSheets } from '../../../../test/support/files/sheets.ts'
 import { createOfficeClient } from '../../../../test/support/office-client.ts'
 import { textOf } from '../../../../test/support/pages/visitor.ts'
@@ -328,6 +329,11 @@ test('without the ministry, "I did not get this" reopens the round, is one task,
   assert.match((await openCase(app, receipt.hasil ?? receipt)).body, /Laporan penyaluran.*Sudah dijawab/s)
   const told = await testDb.owner.query(`select individu_id, kode from kabar where kode like 'aduan.%'`)
   assert.deepEqual(told.rows, [{ individu_id: bibah.individu_id, kode: 'aduan.ulang' }])
+  const letters = readLetterTexts((await ask('budi', 'GET', '/petugas/kabar/surat.pdf')).rawPayload).join(
+    '\n',
+  )
+  assert.match(letters, /^Kabar untuk Ani .*Baca penjelasannya.*bantuannya sudah dibayar/m)
+  assert.match(letters, /^Kabar untuk Bibah .*akan dibayar lagi/m)
   assert.deepEqual(await take('2026-11', 'susulan'), ['Bibah 2026-11 200000'])
   await testDb.setJam('2026-11-12T09:00:00+07:00')
   await report([bibah], 'BPNT,2026-11,200000,')

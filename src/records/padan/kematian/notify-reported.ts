@@ -7,8 +7,8 @@ import { findFakta, type IndividuRow } from '../../../core/penduduk/open-individ
 import { periodeOf } from '../../../core/periode/wib.ts'
 
 /**
- * Tells somebody on their own telephone that they are said to have died: a letter would reach the family, who may have said it. A
- * sealed person is told only on the number that they chose, because the one on record may be in other hands.
+ * Tells somebody that they are said to have died: on their own telephone, or else by a letter to their address. A sealed
+ * person's SMS goes only to the number that they chose, because the one on record may be in other hands.
  */
 export async function notifyReported(
   act: Act,

@@ -10,8 +10,11 @@ import type { Surat } from './surat.ts'
 /** Hidden from the village only because they are about money. */
 const ABOUT_AID: readonly string[] = ['laporan_khusus', 'desil_khusus']
 
-/** The case team's notices whose letter gives the answer to a report. Its sender may have no key that opens it. */
-export async function findAnswers(act: Act, notices: readonly Surat[]): Promise<Surat[]> {
+/** A case team brings these only because the village must not learn of them. Their reader does not hide. */
+const KEPT_FROM_VILLAGE = /^(sanggahan|aduan)\./
+
+/** The case team's notices whose letter says what they are about: an objection, or the answer to a report. */
+export async function findStatedByTeam(act: Act, notices: readonly Surat[]): Promise<Surat[]> {
   const found: Surat[] = []
   for (const one of notices) if (await mayState(act, one)) found.push(one)
   return found
@@ -19,7 +22,9 @@ export async function findAnswers(act: Act, notices: readonly Surat[]): Promise<
 
 /** A letter may be found at home, so it says nothing of a report that asks for secrecy or tells of danger. */
 async function mayState(act: Act, { kode, perkara_id, isOpen, isSealed, isDead }: Surat): Promise<boolean> {
-  if (!kode.startsWith('perubahan.') || perkara_id === null || isOpen || isSealed || isDead) return false
+  if (isOpen || isSealed || isDead) return false
+  if (KEPT_FROM_VILLAGE.test(kode)) return true
+  if (!kode.startsWith('perubahan.') || perkara_id === null) return false
   const [perkara] = await readPerkara(act, perubahan, [perkara_id])
   if (!perkara) return false
   if (!ABOUT_AID.includes(perkara.jalur) || (await isErasedCase(act, perubahan, perkara))) return false

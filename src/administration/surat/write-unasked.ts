@@ -1,0 +1,39 @@
+import { sayKabar } from '../../core/kabar/kabar.ts'
+import { type Bahasa, fill, wordsIn } from '../../platform/lib/words/words.ts'
+import type { Letter } from './arrange-letters.ts'
+import type { Details } from './letter-details.ts'
+import { writeObjection } from './letter-objections.ts'
+import { writeProgress } from './letter-proposals.ts'
+import type { Surat } from './surat.ts'
+import { joinSentences, type Message, NO_MESSAGE } from './write-messages.ts'
+
+// Matters that somebody else may have begun. Their reader knows nothing of them but this letter.
+
+/** Null for other notices. */
+export function writeUnasked(bahasa: Bahasa, notice: Surat, details: Details): Message | null {
+  const { suratKabar: words } = wordsIn(bahasa)
+  const { kabar_id, kode, isOpen } = notice
+  const [objection, progress] = [details.objections.get(kabar_id), details.progress.get(kabar_id)]
+  if (objection) return writeObjection(bahasa, notice, objection, details.now)
+  if (progress) return writeProgress(bahasa, notice, progress)
+  if (kode.startsWith('aduan.') && details.statedByTeam.has(kabar_id))
+    return { ...NO_MESSAGE, hasil: sayKabar(bahasa, kode) }
+  if (!isOpen || !isOwnDeath(notice)) return null
+  const isPending = kode === 'individu.dikabarkan_meninggal'
+  return {
+    ...NO_MESSAGE,
+    hasil: fill(isPending ? words.dikabarkan : words.duka, { nama: notice.nama_lengkap ?? '' }),
+    kata: joinSentences(isPending && words.belumDicatat, words.masihHidup),
+  }
+}
+
+/** It tells its person that they are said to have died. They or their family may open it. */
+export function isOwnDeath({ kode }: Surat): boolean {
+  return kode === 'individu.dikabarkan_meninggal' || kode === 'individu.tercatat_meninggal'
+}
+
+/** The first sentence of a letter about a proposal that its reader did not make. */
+export function sayProposed(bahasa: Bahasa, { notices }: Letter): string | null {
+  const isProposed = notices.some(({ isFromOutsider, isOpen, isDead }) => isFromOutsider && isOpen && !isDead)
+  return isProposed ? wordsIn(bahasa).suratKabar.diusulkan : null
+}
