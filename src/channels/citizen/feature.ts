@@ -44,6 +44,13 @@ export const feature: Feature<unknown, CitizenDeps> = {
       atStart: true,
       run: async () => (await import('./propose/find-ticks.ts')).findTicks(deps, sistem),
     },
+    'usulan.nomor_pelapor': {
+      about:
+        'Takes the number of a third person who proposed somebody off her record, where an earlier version stored it.',
+      atStart: true,
+      run: async () =>
+        (await import('./propose/remove-reporters-numbers.ts')).removeReportersNumbers(deps, sistem),
+    },
   }),
   routes: async () => (await import('./citizen-routes.ts')).citizenRoutes,
   officePages: async () => {

@@ -1,15 +1,29 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { after, test } from 'node:test'
-import { openCase, Reader, receiptOf } from '../../../test/support/browser.ts'
+import { fillQuestions, openCase, Reader, receiptOf } from '../../../test/support/browser.ts'
 import { caseWeb } from '../../../test/support/citizen/case-web.ts'
 import { createSampleApp } from '../../../test/support/citizen/citizen-app.ts'
 import { findRequest } from '../../../test/support/citizen/pertolongan.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
 import { createFieldClient } from '../../../test/support/field/lapangan.ts'
 import { textOf } from '../../../test/support/pages/visitor.ts'
-import { act, createRegency, DESA, type OfficerName } from '../../../test/support/regency.ts'
+import {
+  act,
+  actor,
+  createRegency,
+  DESA,
+  type OfficerName,
+  WINDOW_OPEN,
+} from '../../../test/support/regency.ts'
 import { findOpeningEntries } from '../../administration/bukaan/openings-store.ts'
+import { REAKTIVASI } from '../../benefits/pbi/grounds.ts'
+import { findFakta } from '../../core/penduduk/open-individu.ts'
+import { recordCatatan } from '../../core/perkara/catatan.ts'
+import { getRow } from '../../core/perkara/perkara-store.ts'
+import { newIndividuOf, proposeIndividu, usulan } from '../../intake/usulan/public.ts'
+import { usulanOf } from '../citizen/propose/read-answers.ts'
+import { removeReportersNumbers } from '../citizen/propose/remove-reporters-numbers.ts'
 
 const testDb = await createTestDatabase()
 const regency = await createRegency(testDb)
@@ -23,6 +37,8 @@ const phone = await openPhone('asep')
 const read = async (who: OfficerName, url: string) => textOf((await ask(who, 'GET', url)).body, ' ')
 const post = async (who: OfficerName, path: string, input: object) =>
   (await ask(who, 'POST', `/api/v1/${path}`, { peristiwa_id: randomUUID(), ...input })).statusCode
+const findPhone = async (individu_id: string) =>
+  (await act(regency, 'sistem', (own) => findFakta(own, individu_id))).telepon
 const OPEN_CASE = 'Buka kasusnya sebelum berangkat.'
 
 /** Sends the short form, and returns its case with the task on the visitor's telephone. */
@@ -86,6 +102,128 @@ test('words need no tick, keep an instruction that they agree with, and are neve
     const { findTask } = await askForVisit(`Warga Cerita ${'ABCDEF'[n]}`, typed)
     assert.equal((await findTask()).arahan?.[0], told)
   }
+})
+
+const HIS_NUMBER = '081277001234'
+const HIS = /77001234|Joko/
+
+test('a reporter’s number and words are the verifier’s; the visitor gets place, needs and the way to approach', async () => {
+  const cerita = 'Saya Joko, jangan bilang dari saya. Ia ada sore hari.'
+  const typed = { untuk: 'lain', cerita, akomodasi: 'dibacakan', telepon: `${HIS_NUMBER} (Joko)` }
+  const her = await askForVisit('Mbah Tukinem', typed)
+  const note = { catatan_id: randomUUID(), jenis: 'bukti', isi: 'Joko lagi: atapnya bocor.' } as const
+  await act(regency, { ...actor('warga'), perkara: [her.perkara_id] }, async (own) =>
+    recordCatatan(own, usulan, [{ ...note, perkara: await getRow(own, her.perkara_id) }]),
+  )
+  assert.match(await read('budi', her.page), /^(?=.*Joko lagi).*Saya Joko.*77001234/s)
+  assert.equal(await findPhone(her.individu_id), null)
+  for (const who of ['rina', 'asep'] as const)
+    for (const url of [
+      her.page,
+      `/api/v1/perkara/${her.perkara_id}`,
+      `/petugas/individu/${her.individu_id}?keperluan=diperiksa`,
+    ])
+      assert.doesNotMatch((await ask(who, 'GET', url)).body, HIS, `${who} ${url}`)
+  assert.doesNotMatch(JSON.stringify(await her.findTask()), HIS)
+  assert.match(await read('asep', her.page), /hanya dibaca verifikator.*RT 02/s)
+  assert.deepEqual((await her.findTask()).arahan, ['Bacakan surat dan formulir.'])
+
+  assert.match(await read('budi', her.page), /Tulis cara mendatanginya/)
+  await post('budi', 'kunjungan/recordArahan', {
+    perkara_id: her.perkara_id,
+    arahan_kunjungan: 'Datang sore.',
+  })
+  assert.match(await read('asep', her.page), /Datang sore/)
+  assert.doesNotMatch(await read('rina', her.page), /Datang sore|hanya dibaca verifikator/)
+  assert.deepEqual((await her.findTask()).arahan, [OPEN_CASE, 'Bacakan surat dan formulir.'])
+
+  const own = await askForVisit('Mbah Sendiri', { ...typed, untuk: 'keluarga' })
+  assert.match(await read('asep', own.page), /Saya Joko.*77001234/s)
+  assert.match((await own.findTask()).telepon ?? '', HIS)
+})
+
+test('who asks for another person’s insurance leaves his number on that case only', async () => {
+  const reader = new Reader(app)
+  await fillQuestions(reader, '/usul', {
+    untuk: { untuk: 'lain' },
+    minta: { minta: 'jaminan' },
+    jaminan: { jaminan: REAKTIVASI[0], cerita: 'Saya Joko.' },
+    tempat: { kode_desa: DESA, alamat_jenis: 'tetap', alamat: 'RT 03' },
+    nama: { nama_lengkap: 'Mbah Pasien' },
+    lahir: { umur: '70' },
+    punya_nik: { punya_nik: 'belum' },
+    kabar: { telepon: HIS_NUMBER },
+  })
+  const { rows } = await testDb.owner.query(`select perkara_id, individu_id from perkara where jenis = 'pbi'`)
+  const page = `/petugas/kasus/${rows[0].perkara_id}`
+  assert.equal(await findPhone(rows[0].individu_id), null)
+  assert.match(await read('budi', page), /77001234.*Joko/s)
+  for (const who of ['rina', 'asep'] as const) assert.doesNotMatch(await read(who, page), HIS, who)
+})
+
+/** A proposal as earlier releases stored it: the form's number is her fact, and from paper it gets her notices. */
+async function proposeAsBefore(nama_lengkap: string, kanal: 'web' | 'kertas', untuk: string) {
+  const perkara_id = randomUUID()
+  const telepon = '6281277001234'
+  const answers = {
+    untuk: { untuk },
+    tempat: { kode_desa: DESA },
+    nama: { nama_lengkap },
+    kabar: { telepon },
+  }
+  const { pengusul: _, ...sent } = usulanOf(perkara_id, answers, '2026-11-10')
+  const pernyataan = JSON.stringify({
+    formulir: 'kertas',
+    versi: 1,
+    jawaban: { untuk, nama_lengkap, telepon },
+  })
+  const before = kanal === 'web' ? sent : { ...sent, kanal, pernyataan, nomor: telepon }
+  await act(regency, { ...actor('warga'), perkara: [perkara_id] }, (own) => proposeIndividu(own, [before]))
+  if (kanal === 'web')
+    await testDb.owner.query('update tiket set pengusul = $1 where perkara_id = $2', [untuk, perkara_id])
+  return newIndividuOf(perkara_id)
+}
+
+test('a stored number of a reporter goes, also from the past and from notices, unless an officer has recorded it', async (t) => {
+  t.after(() => testDb.setJam(WINDOW_OPEN))
+  const people = [
+    await proposeAsBefore('Lama Situs', 'web', 'lain'),
+    await proposeAsBefore('Lama Kertas', 'kertas', 'lain'),
+    await proposeAsBefore('Lama Keluarga', 'kertas', 'keluarga'),
+    await proposeAsBefore('Lama Dipastikan', 'kertas', 'lain'),
+    await proposeAsBefore('Lama Diganti', 'web', 'lain'),
+  ]
+  const said = { menurut: 'kunjungan', bukti: 'Ditanyakan.', mulai: '2026-11-10', tersegel: 'tidak' }
+  for (const [individu_id, told] of [
+    [people[0], { alamat: 'RT 09' }],
+    [people[3], { telepon: HIS_NUMBER }],
+    [people[4], { telepon: '081288005678' }],
+  ] as const)
+    assert.equal(await post('budi', 'individu/correctIndividu', { individu_id, ...said, ...told }), 200)
+  const readState = () =>
+    Array.fromAsync(people, async (id) => {
+      const { telepon, versi } = await act(regency, 'sistem', (own) => findFakta(own, id))
+      const sms = await testDb.owner.query(
+        'select from sms_tujuan where individu_id = $1 and berhenti is null',
+        [id],
+      )
+      return [telepon?.slice(-4), sms.rowCount, versi]
+    })
+  await testDb.setJam('2026-11-11T09:00:00+07:00')
+  for (const _run of [1, 2]) {
+    await removeReportersNumbers(regency.setara, actor('sistem'))
+    assert.deepEqual(await readState(), [
+      [undefined, 0, 3],
+      [undefined, 0, 2],
+      ['1234', 1, 1],
+      ['1234', 1, 2],
+      ['5678', 0, 2],
+    ])
+  }
+  const past = `/petugas/individu/${people[0]}?keperluan=diperiksa&hari=2026-11-10`
+  assert.match(await read('budi', past), HIS)
+  assert.match(await read('rina', past), /RT 09/)
+  assert.doesNotMatch(await read('rina', past), HIS)
 })
 
 test('an alarm reaches the visitor on the case’s page only, and neither the house nor the village', async () => {

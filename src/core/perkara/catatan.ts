@@ -126,6 +126,15 @@ export async function findApproach(
   return act.keystore.decryptField(key, catatanCell(row.catatan_id), row.isi_enc)
 }
 
+/** Those of these cases that have a note on how to approach. */
+export async function findCasesWithApproach({ tx }: Act, cases: readonly string[]): Promise<Set<string>> {
+  if (cases.length === 0) return new Set()
+  const { rows } = await sql<{ perkara_id: string }>`
+    select perkara_id from catatan
+    where perkara_id = any (${cases}::uuid[]) and jenis = ${APPROACH} and ${inRegency(tx)}`.execute(tx)
+  return new Set(rows.map(({ perkara_id }) => perkara_id))
+}
+
 /** The emergency notes that this session may read, by case. */
 export async function findEmergencyNotes(
   act: Act,

@@ -1,7 +1,7 @@
 import type { Act } from '../../platform/audit/act.ts'
 import { type IndividuFakta, NOT_ASKED } from '../../core/penduduk/individu.ts'
 import { type Kriteria262, tickedKriteria } from '../../core/penduduk/keluarga/keluarga.ts'
-import type { Receipt } from '../../core/perkara/citizen/tiket.ts'
+import type { Pengusul, Receipt } from '../../core/perkara/citizen/tiket.ts'
 import { proposeIndividu } from './propose-individu.ts'
 import type { Bahasa } from '../../platform/lib/words/words.ts'
 import type { ProtectionWish } from '../../core/form/protection-question.ts'
@@ -18,6 +18,8 @@ export interface Declared
   /** Chosen by the caller: sending the same id twice gives one case. */
   perkara_id: string
   kanal: 'kertas' | 'sms'
+  /** Only when it says that somebody else sent it. */
+  pengusul?: Exclude<Pengusul, 'diri'>
   kode_desa: string
   nama_lengkap: string
   tanggal_lahir: string | null
@@ -25,7 +27,7 @@ export interface Declared
   alamat: string | null
   nik: string | null
   nama_ibu_kandung: string | null
-  /** Digits, starting with the country code. With a number, notices are sent there by SMS. */
+  /** Digits, starting with the country code. Notices are sent there by SMS, unless it is a third person's. */
   telepon: string | null
   kriteria: Kriteria262 | null
   jalur: 'langsung' | 'khusus'
@@ -52,12 +54,13 @@ export interface Declared
  */
 export async function declareUsulan(act: Act, input: Declared): Promise<Receipt> {
   const { perkara_id, kanal, jalur, kriteria, isi, dipilih, telepon, pesan, pin, bahasa, ...told } = input
-  const { tersegel = 'tidak', needs, ...known } = told
+  const { tersegel = 'tidak', needs, pengusul, ...known } = told
   const [receipt] = await proposeIndividu(act, [
     {
       ...{ perkara_id, kanal, jalur, dipilih, jenis_usulan: 'masuk_dtks', sumber_usulan: 'warga' },
       ...describeCover({ tersegel }),
       needs,
+      ...(pengusul && { pengusul }),
       program: null,
       no_kk: null,
       bukti: [],
@@ -66,7 +69,7 @@ export async function declareUsulan(act: Act, input: Declared): Promise<Receipt>
       fakta: { ...NOT_ASKED, jenis_kelamin: null, ...known, telepon },
       kriteria: kriteria ?? tickedKriteria([]),
       kenal: act.actor.petugas_id === null ? 'tidak' : 'nik_nama',
-      nomor: telepon,
+      nomor: pengusul === 'lain' ? null : telepon,
       bahasa,
       pernyataan: isi ?? null,
     },

@@ -23,6 +23,7 @@ import { dateOf } from '../../core/periode/wib.ts'
 import { requireServed } from '../../core/wilayah/require-served.ts'
 import { isSecret, type ProtectionWish } from '../../core/form/protection-question.ts'
 import type { Anggota } from '../../core/penduduk/anggota/anggota.ts'
+import type { Pengusul } from '../../core/perkara/citizen/tiket.ts'
 
 /**
  * How strictly to match a proposal with a person in the register. `semua`: by all facts (the proposer is not told the
@@ -58,6 +59,8 @@ export interface Described {
   /** Where the facts come from. */
   sumber_usulan: string
   kenal: MatchBy
+  /** The number in a third person's form may find her, but it stays on the case: her village and she read her record. */
+  pengusul?: Pengusul
   /** A person in the register whom an officer chose from a list. */
   dipilih?: string | undefined
   /** The language in which the person or their family asked. Like the facts, it changes nothing about a known person. */
@@ -209,6 +212,7 @@ function createIndividu(act: Act, fresh: readonly Entered[]): Promise<ReadonlyMa
     act,
     fresh.map((one) => ({
       ...one.fakta,
+      telepon: one.pengusul === 'lain' ? null : one.fakta.telepon,
       individu_id: one.individu_id,
       sumber: one.sumber_usulan,
       tanggal_sumber: dateOf(act.now),

@@ -40,14 +40,21 @@ export interface ReadPernyataan {
   tell(isi: string): readonly { tanya: string; jawab: string }[]
   /** `today`: the day on which it was sent. Null for a text that is not a form. */
   declaredIn(isi: string, today: string): Identity | null
+  /** A third person's form without his number and story. Null for any other text. */
+  withoutReporter(isi: string): string | null
 }
 
 /**
  * What officers see of a proposal: the person, the request and the maker's statements. Only officers who visit or
  * decide see everything. Others see only the person: village officers, because they are neighbours, and interviewers,
- * because they must not know earlier findings.
+ * because they must not know earlier findings. `isReported`: a third person sent it. A visitor goes into the house, so
+ * she reads only what his form says of the person and the place.
  */
-export async function lookUsulan(act: Act, perkara: Perkara, read: ReadPernyataan): Promise<Look> {
+export async function lookUsulan(
+  act: Act,
+  perkara: Perkara,
+  read: ReadPernyataan,
+): Promise<Look & { isReported: boolean }> {
   const fakta = await openIndividu(act, subjectOf(usulan, perkara), PURPOSE, perkara.perkara_id)
   const isDecider = DECIDERS.includes(act.actor.peran)
   const rinci = perkara.rinci as Usulan
@@ -58,11 +65,15 @@ export async function lookUsulan(act: Act, perkara: Perkara, read: ReadPernyataa
   if (isDecider && (await isNikElsewhere(act, perkara))) person[0]?.rows.push(tellNikElsewhere())
   if (hidesPerson(perkara)) person[0]?.rows.push(tellReach())
   const look = { title: shownName(fakta), asked: formatAsked(rinci), words: WORDS }
-  if (!PERAN_FOTO.includes(act.actor.peran)) return { ...look, sections: person }
+  if (!PERAN_FOTO.includes(act.actor.peran)) return { ...look, sections: person, isReported: false }
   const catatan = await findCatatan(act, usulan, perkara)
+  const form = catatan.find(({ jenis }) => jenis === 'pernyataan')
+  const reported = form ? read.withoutReporter(form.isi) : null
+  const said = await readSaid(act, perkara, catatan, read, isDecider ? null : reported)
   return {
     ...look,
-    sections: [...person, ...(await readSaid(act, perkara, catatan, read))],
+    isReported: reported !== null,
+    sections: [...person, ...said],
     ...(isDecider && { declared: await findDeclared(act, perkara, catatan, read) }),
   }
 }
@@ -190,24 +201,27 @@ function tellNik(nik: string | null): string {
   return isWellFormed(nik) ? nik : say('lihat_usulan.nik_tertulis', { nik })
 }
 
+/** `onlyForm` stands for all that the maker has sent. */
 async function readSaid(
   act: Act,
   perkara: Perkara,
   catatan: readonly Catatan[],
   { tell }: ReadPernyataan,
+  onlyForm: string | null,
 ): Promise<Section[]> {
   const message = await readMessage(act, perkara)
   const pesan =
     message !== null && NEIGHBOURS.includes(act.actor.peran) ? dropConfidential(message) || null : message
+  const foto = await listFoto(act, perkara.perkara_id)
   const said: Cell[][] = [
     ...(pesan === null ? [] : [[say('lihat_usulan.pesan'), pesan]]),
     ...catatan.flatMap((one) => tellCatatan(one, tell)),
+    ...foto.filter((one) => !one.isByPetugas).map(tellFoto),
   ]
-  const foto = await listFoto(act, perkara.perkara_id)
   return [
     {
       title: say('label.yang_disampaikan'),
-      rows: [...said, ...foto.filter((one) => !one.isByPetugas).map(tellFoto)],
+      rows: onlyForm === null ? said : tellCatatan({ jenis: 'pernyataan', isi: onlyForm }, tell),
     },
     {
       title: say('lihat_usulan.foto_dari_petugas'),
@@ -236,7 +250,7 @@ async function readMessage(act: Act, perkara: Perkara): Promise<string | null> {
   return pesan_enc ? act.keystore.decryptField(key, messageCell(perkara_id), pesan_enc) : null
 }
 
-function tellCatatan({ jenis, isi }: Catatan, tell: ReadPernyataan['tell']): Cell[][] {
+function tellCatatan({ jenis, isi }: Pick<Catatan, 'jenis' | 'isi'>, tell: ReadPernyataan['tell']): Cell[][] {
   if (jenis !== 'pernyataan') return [[say(`catatan_usulan.${jenis}`), isi]]
   return tell(isi).map(({ tanya, jawab }) => [tanya, jawab])
 }

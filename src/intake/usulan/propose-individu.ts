@@ -26,7 +26,7 @@ type Submitted = Parameters<typeof submitUsulan.take>[1][number]
 /** A proposal about a person, from any channel. */
 export interface UsulIndividu
   extends Omit<Described, 'jalur'>,
-    Pick<Submitted, 'kanal' | 'jalur' | 'jenis_usulan' | 'program' | 'pengusul' | 'pesan' | 'pin' | 'acuan'> {
+    Pick<Submitted, 'kanal' | 'jalur' | 'jenis_usulan' | 'program' | 'pesan' | 'pin' | 'acuan'> {
   sumber_usulan: Submitted['sumber_usulan']
   /** Evidence of the person's identity when there is no NIK. */
   bukti: readonly Bukti[]

@@ -1,4 +1,5 @@
 import { declaredIn } from '../../channels/citizen/propose/declared-in.ts'
+import { withoutReporter } from '../../channels/citizen/propose/reporter.ts'
 import { tellStatement } from '../../channels/citizen/propose/tell-statement.ts'
 import { lookGanda } from '../../records/ganda/look-ganda.ts'
 import { lookHealth, lookKeluarga } from '../../records/individu/public.ts'
@@ -25,15 +26,16 @@ import { say } from '../../platform/lib/language.ts'
  * and the civil registry.
  */
 export const lookUsulanPage: LookCase = async (act, perkara, wilayah) => {
-  const look = await lookUsulan(act, perkara, {
+  const { isReported, ...look } = await lookUsulan(act, perkara, {
     tell: (isi) => tellStatement(isi, wilayah),
     declaredIn,
+    withoutReporter,
   })
   const [person, ...said] = look.sections
   const typed = [...(await describeTypedUsulan(act, [perkara])).values()]
   const holds = [
     ...typed.map((text) => ({ title: say('status.diketik'), rows: [[text]] })),
-    ...(await lookApproach(act, perkara)),
+    ...(await lookApproach(act, perkara, isReported)),
     ...(await lookEmergency(act, perkara)),
     ...(await lookAbsence(act, perkara.individu_id)),
     ...(await lookFamilyRefusal(act, perkara)),

@@ -59,6 +59,7 @@ export const REGIONAL_JOBS: ReadonlySet<string> = new Set([
   'unduhan.hapus',
   'unduhan.lanjut',
   'usulan.foto_hapus',
+  'usulan.nomor_pelapor',
   'verifikasi.tahan',
 ])
 

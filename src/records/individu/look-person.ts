@@ -33,9 +33,12 @@ export async function lookPerson(
   const family = before <= act.now ? await lookFamily(act, person, hari, before) : []
   const events = await lookPeristiwa(act, person, hari, before)
   const isPregnant = (held[0]?.hamil_sampai ?? '') >= hari
+  // a number that was taken off her record may be that of whoever reported her
+  const showsPhone = held[0]?.telepon === versions[0]?.telepon || act.actor.peran === 'verifikator'
   const names = FACT_NAMES.filter(
     (name) =>
       (!NEIGHBOURS.includes(act.actor.peran) || !PRIVATE.includes(name)) &&
+      (name !== 'telepon' || showsPhone) &&
       (name !== 'nama_pilihan' || held[0]?.nama_pilihan) &&
       (name !== 'sakit_menahun' || held[0]?.sakit_menahun) &&
       (name !== 'hamil_sampai' || isPregnant),

@@ -11,8 +11,9 @@ import { Uuid } from '../../../core/perkara/fields.ts'
 import type { Cell, LookAbout, Section } from '../../../core/perkara/look.ts'
 import type { PerkaraRow } from '../../../core/perkara/perkara-store.ts'
 import { isUuidText } from '../../../core/perkara/read-input.ts'
-import { findCaseAlarms } from '../../../intake/pertolongan/find-alarms.ts'
+import { ALARM_READERS, findCaseAlarms } from '../../../intake/pertolongan/find-alarms.ts'
 import { usulan } from '../../../intake/usulan/public.ts'
+import { WAITING } from './visit-villages.ts'
 
 const lookForm: LookAbout = async (act, { perkara_id }) => {
   const perkara = isUuidText(perkara_id) ? await findOpenUsulan(act, String(perkara_id)) : undefined
@@ -48,18 +49,26 @@ export const recordArahan = defineOfficeAct('kunjungan', 'recordArahan', {
   },
 })
 
-/** On an open proposal: that there is an alarm about its person, and how to approach the house. */
-export async function lookApproach(act: Act, perkara: PerkaraRow): Promise<Section[]> {
-  const { perkara_id, tenggat } = perkara
-  const alarms = await findCaseAlarms(act, tenggat === null ? [] : [perkara_id])
-  if (alarms.length === 0) return []
-  const open = alarms.find(({ isOpen }) => isOpen)
+/**
+ * On an open proposal: that there is an alarm about its person or that a third person sent it (`isReported`), and how to
+ * approach the house.
+ */
+export async function lookApproach(act: Act, perkara: PerkaraRow, isReported: boolean): Promise<Section[]> {
+  const { perkara_id, tenggat, status, jalur } = perkara
   const { peran } = act.actor
-  const state: Cell = { text: say(open ? 'arahan.bahaya_terbuka' : 'arahan.bahaya_ditangani') }
-  if (open && peran !== 'petugas_lapangan')
-    state.href = `/petugas/pertolongan/answerPertolongan?pertolongan_id=${open.pertolongan_id}`
-  const approach = (await findApproach(act, usulan, perkara)) ?? say('arahan.belum_ditulis')
-  const rows = [[state], [say('arahan.jangan_sebut')], [approach]]
+  if (tenggat === null || !ALARM_READERS.includes(peran)) return []
+  const alarms = await findCaseAlarms(act, [perkara_id])
+  const approach = await findApproach(act, usulan, perkara)
+  const rows: Cell[][] = []
+  if (alarms.length > 0) {
+    const open = alarms.find(({ isOpen }) => isOpen)
+    const state: Cell = { text: say(open ? 'arahan.bahaya_terbuka' : 'arahan.bahaya_ditangani') }
+    if (open && peran !== 'petugas_lapangan')
+      state.href = `/petugas/pertolongan/answerPertolongan?pertolongan_id=${open.pertolongan_id}`
+    rows.push([state], [say('arahan.jangan_sebut')])
+  } else if (isReported && WAITING.includes(`${status} ${jalur}`)) rows.push([say('arahan.orang_lain')])
+  if (approach !== undefined || alarms.length > 0) rows.push([approach ?? say('arahan.belum_ditulis')])
+  if (rows.length === 0) return []
   const next = { href: `/petugas/kunjungan/recordArahan?perkara_id=${perkara_id}`, text: say('recordArahan') }
   return [
     { title: say('arahan.sebelum_berangkat'), rows, isWordy: true, ...(peran === 'verifikator' && { next }) },

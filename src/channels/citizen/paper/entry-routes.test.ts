@@ -12,6 +12,7 @@ import {
   DESA,
   type Regency,
 } from '../../../../test/support/regency.ts'
+import { findFakta } from '../../../core/penduduk/open-individu.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { openModel } from '../../../records/linkage/score-online.ts'
 import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
@@ -92,6 +93,23 @@ function receiptOf(body: string): { tiket: string; pin: string } {
   )
   return { tiket, pin }
 }
+
+test('a sheet for another person gives a neighbour’s ticket, and its number is neither hers nor told of her', async () => {
+  for (const [untuk, nama_lengkap, isHers] of [
+    ['lain', 'Mbah Tukinem', false],
+    ['keluarga', 'Pak Wagiman', true],
+  ] as const) {
+    const { tiket } = receiptOf((await post(paper({ untuk, nama_lengkap, sama: 'lain' }))).body)
+    const { rows } = await testDb.owner.query(
+      `select p.individu_id, t.pengusul, s.individu_id is not null as "hasSms" from tiket t
+       join perkara p using (perkara_id) left join sms_tujuan s using (individu_id) where t.tiket = $1`,
+      [tiket],
+    )
+    const { individu_id, pengusul, hasSms } = rows[0]
+    const { telepon } = await act(regency, 'budi', (own) => findFakta(own, individu_id))
+    assert.deepEqual([pengusul, hasSms, telepon !== null], [untuk, isHers, isHers])
+  }
+})
 
 test('a paper form becomes a normal case: its ticket and PIN open it', async () => {
   const fields = paper({ isyarat: 'ya' })

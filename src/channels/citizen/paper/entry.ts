@@ -89,6 +89,7 @@ export function readEntry(
   const pernyataan: Declared = {
     perkara_id: caseOfFormulir(nomor),
     kanal: 'kertas',
+    ...(untuk !== 'diri' && { pengusul: untuk }),
     kode_desa,
     ...person,
     nama_ibu_kandung: isian.nama_ibu_kandung.trim() || null,

@@ -3,9 +3,11 @@ import { say } from '../../../platform/lib/language.ts'
 import type { Need } from '../../../core/form/need-question.ts'
 import { findNeeds, type NeedsOf } from '../../../core/penduduk/akomodasi/akomodasi-store.ts'
 import { formatInstructions } from '../../../core/penduduk/akomodasi/instructions.ts'
+import { findCasesWithApproach } from '../../../core/perkara/catatan.ts'
 import { findCaseAlarms } from '../../../intake/pertolongan/find-alarms.ts'
 import { findComing, type Janji, type Stored } from '../../../intake/usulan/public.ts'
 import { formatJanji } from '../../../benefits/verifikasi/public.ts'
+import { hasTujuan } from '../roles.ts'
 import type { Family } from './find-families.ts'
 
 /** What people have asked for, and what was arranged, by case. */
@@ -14,6 +16,8 @@ interface Wishes {
   coming: ReadonlyMap<string, Stored<Janji>>
   /** The cases about whose person there is an alarm. */
   alarmed: ReadonlySet<string>
+  /** Those on which a verifier has written how to approach. */
+  advised: ReadonlySet<string>
 }
 
 export async function readWishes(
@@ -23,14 +27,15 @@ export async function readWishes(
 ): Promise<Wishes> {
   const ids = families.flatMap(({ cases }) => cases.map(({ perkara_id }) => perkara_id))
   const alarmed = new Set((await findCaseAlarms(act, ids)).map(({ perkara_id }) => perkara_id))
-  return { needs: await findNeeds(act, people), coming: await findComing(act, ids), alarmed }
+  const advised = await findCasesWithApproach(act, hasTujuan(act, 'kunjungan') ? ids : [])
+  return { needs: await findNeeds(act, people), coming: await findComing(act, ids), alarmed, advised }
 }
 
-/** `arahan`: what the visitor reads first. It is carried into the house, so under an alarm it only points to the case. */
+/** `arahan`: what the visitor reads first. It is carried into the house, so for an alarm or a verifier's note it only points to the case. */
 export function describeNeeds(
   act: Act,
   { cases }: Family,
-  { needs, coming, alarmed }: Wishes,
+  { needs, coming, alarmed, advised }: Wishes,
   people: readonly { individu_id: string; nama: string }[],
 ): { arahan: string[]; needsOf: (individu_id: string) => readonly Need[] } {
   const ids = cases.map(({ perkara_id }) => perkara_id)
@@ -47,6 +52,7 @@ export function describeNeeds(
     ]
     return texts.filter(Boolean).map((text) => (people.length > 1 ? `${nama}: ${text}` : text))
   })
-  const arahan = atRisk.length > 0 ? [say('arahan.buka_kasus'), ...instructions] : instructions
+  const hasMore = atRisk.length > 0 || ids.some((id) => advised.has(id))
+  const arahan = hasMore ? [say('arahan.buka_kasus'), ...instructions] : instructions
   return { arahan, needsOf: (id) => (atRisk.includes(id) ? [] : needs.of(id, ids).needs) }
 }
