@@ -1631,6 +1631,7 @@ create table pengaduan (
   jenis_pengaduan text not null,
   isi_enc bytea not null,
   kode_kabkota text not null,
+  isi_akhir_enc bytea,
   primary key (perkara_id, kode_kabkota),
   check ((jenis_pengaduan = any (array['suap', 'potongan', 'perilaku', 'lainnya']))),
   constraint pengaduan_perkara foreign key (perkara_id, akar_id, kode_kabkota)
@@ -1640,7 +1641,7 @@ create policy baca on pengaduan for select using likely((dalam_lingkup(kode_kabk
     and (peran_sesi() = any (array['pembuat', 'pengawas', 'sistem']))));
 create policy buat on pengaduan for insert with check (dalam_lingkup(kode_kabkota, null) and perkara_tampak(akar_id));
 create policy hapus_orang on pengaduan for update to setara_pekerja using menghapus();
-grant update (isi_enc) on pengaduan to setara_pekerja;
+grant update (isi_enc, isi_akhir_enc) on pengaduan to setara_pekerja;
 grant insert, select on pengaduan to setara_pekerja, setara_petugas;
 
 create table musyawarah (

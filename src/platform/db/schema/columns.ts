@@ -2276,6 +2276,7 @@ export const COLUMNS = {
     jenis_pengaduan: 'text',
     isi_enc: 'bytea',
     kode_kabkota: 'text',
+    isi_akhir_enc: 'bytea',
   },
   pengakuan: {
     pengakuan_id: 'uuid',

@@ -11,6 +11,7 @@ import {
   type Reach,
 } from './declare.ts'
 import { ERASED } from '../../../core/table/erase/erased.ts'
+import { prepareComplaintTexts } from './erase-in-complaints.ts'
 import { erasePertolongan } from './erase-pertolongan.ts'
 import { erasePlainAudit, eraseProposals } from './erase-proposals.ts'
 import type { Traces } from './find-traces.ts'
@@ -20,7 +21,7 @@ function underSubject(columns: string): Reach {
   return { keyed: { records: columns, cases: columns } }
 }
 
-/** The text of a case about somebody else. An open complaint keeps a bare name, or the accused could empty it by erasure. */
+/** The text of a case about somebody else. An open complaint keeps a bare name until it ends, or the accused could empty it by erasure. */
 function inCase(table: string): Mentions {
   return {
     column: 'isi_enc',
@@ -126,7 +127,11 @@ export const CASES: Declarations = {
     },
   },
   kelayakan: { stays: 'komponen_bi alasan' },
-  pengaduan: { keyed: { cases: 'isi_enc' }, mentions: inCase('pengaduan') },
+  pengaduan: {
+    keyed: { cases: 'isi_enc isi_akhir_enc' },
+    mentions: inCase('pengaduan'),
+    custom: { columns: 'isi_akhir_enc', erase: prepareComplaintTexts },
+  },
   sanggahan: {
     keyed: { cases: 'isi_enc' },
     // an objection that the person made stays a case about somebody else

@@ -8,6 +8,7 @@ import { eraseSubject } from '../../../platform/keys/keys-store.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { ERASURE } from './columns.ts'
 import { type Keyed, ofPerson, toAssignments } from './declare.ts'
+import { replaceEndedComplaints } from './erase-in-complaints.ts'
 import { findElsewhere } from './find-records.ts'
 import { isServed } from './find-losses.ts'
 import { findTraces, type Traces } from './find-traces.ts'
@@ -55,6 +56,7 @@ export async function eraseIndividu(act: Act, individu_id: string): Promise<Eras
  * record that nobody decided about, so it does not follow them to other regencies.
  */
 export async function finishErasures(deps: ActDeps, sistem: Actor): Promise<void> {
+  await runAct(deps, sistem, replaceEndedComplaints)
   const { rows } = await runAct(deps, sistem, ({ tx }) =>
     sql<{ individu_id: string }>`
       select individu_id from individu i

@@ -23,6 +23,8 @@ import { findRedacted, type PlainEntry } from '../../../platform/audit/redact.ts
 import { eraseSubject } from '../../../platform/keys/keys-store.ts'
 import { createIndividuBulk } from '../../../core/penduduk/individu-store.ts'
 import { recordMusyawarah } from '../../../benefits/verifikasi/musyawarah/record-musyawarah.ts'
+import { withdrawPengaduan } from '../../../oversight/pengaduan/acts.ts'
+import { openComplaints } from '../../../oversight/pengaduan/open-complaints.ts'
 import { submitPengaduan } from '../../../oversight/pengaduan/submit-pengaduan.ts'
 import { carryOutPindah } from '../pindah/carry-out-pindah.ts'
 import { eraseIndividu, finishErasures } from './erase-individu.ts'
@@ -182,6 +184,29 @@ test('an open complaint keeps the name of whom it accuses; an ended one does not
     await erase(individu_id)
   }
   assert.deepEqual(await markers.findMissing(), ['ended'])
+})
+
+test('a complaint that was open at erasures loses those names when it has ended, and nothing else', async () => {
+  const markers = new Markers(regency)
+  const names = [markers.word('first'), markers.word('second')]
+  const perkara_id = randomUUID()
+  const isi = `${names.join(' dan ')} meminta ${markers.word('the rest')}.`
+  const said = { kanal: 'web', kode_desa: DESA, jenis_pengaduan: 'suap', isi } as const
+  const complainant = { ...actor('warga'), perkara: [perkara_id] }
+  await act(regency, complainant, (a) =>
+    submitPengaduan.take(a, [{ ...said, perkara_id, peristiwa_id: perkara_id, ke: 'diterima' }]),
+  )
+  for (const nama of names) await erase((await createCitizen(regency, nama)).individu_id)
+  const readText = async () =>
+    (await act(regency, 'sistem', (a) => openComplaints(a, [{ perkara_id }]))).get(perkara_id)
+  await finish()
+  assert.equal(await readText(), isi)
+  await act(regency, complainant, (a) =>
+    withdrawPengaduan.take(a, [{ perkara_id, peristiwa_id: randomUUID(), ke: 'ditarik' }]),
+  )
+  await finish()
+  assert.match((await readText()) ?? '', /^\[dihapus\] dan \[dihapus\] meminta/)
+  assert.deepEqual(await markers.findMissing(), ['first', 'second'])
 })
 
 test('an ended request that no record was found for goes with its own person, not with one whom it mentions', async () => {

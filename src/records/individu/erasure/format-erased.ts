@@ -26,7 +26,7 @@ export function formatErased({ kunci, files, elsewhere, isWaiting, nameSearch }:
     '- data dan riwayat orang lain, juga bila menyebutnya, misalnya sebagai nama ibu',
     // always said, so that it does not tell whether somebody has reported the person
     `- pesan warga yang belum ditangani atau tentang bahaya, bila ada, sampai ${KEPT_DAYS} hari sesudah ditangani`,
-    '- namanya dalam aduan yang belum selesai diperiksa, bila ada',
+    '- namanya dalam aduan yang belum selesai diperiksa, bila ada, sampai malam sesudah aduan itu selesai',
     '- salinan yang sudah dicetak, diunduh, atau dikirim ke pihak lain',
     ...(elsewhere.served > 0
       ? ['- datanya di kabupaten lain, karena di sana ia masih terdaftar atau kasusnya masih berjalan']
