@@ -109,6 +109,14 @@ test('a file of proposals seals whom it brings, with her children, and passes on
       FORM,
     )
   }
+  const readAsSender = async () => {
+    const paths = ['', '/hasil.csv', '/kolom', ...[2, 3, 4, 5, 6, 7].map((baris) => `/baris/${baris}`)]
+    const pages = []
+    for (const path of paths) pages.push(await ask('operator_desa', `/petugas/impor/${impor_id}${path}`))
+    assert.deepEqual(new Set(pages.map(({ statusCode }) => statusCode)), new Set([200]))
+    return pages.map(({ body }) => body).join()
+  }
+  assert.match(await readAsSender(), /value="Desa Keliru"/, 'a row that is not stored must be mended')
   assert.equal((await mend(6, woman('Desa Keliru', 14))).statusCode, 303)
   assert.match((await mend(3, child)).body, /Baris ini rahasia/)
   assert.match(await readNames(), /Lama Dikenal.*Biasa Saja/)
@@ -122,7 +130,20 @@ test('a file of proposals seals whom it brings, with her children, and passes on
   )
   assert.equal((await act(register, 'sistem', (a) => findFakta(a, known.individu_id))).alamat, 'RT 02 RW 05')
   assert.equal((await findWishes(known)).length, 1)
-  assert.match((await ask('operator_desa', `/impor/${impor_id}/hasil.csv`)).body, /Ibu Berkas/)
+  const shown = await readAsSender()
+  for (const secret of [
+    'Ibu Berkas',
+    'Melur',
+    'Anak Berkas',
+    'Lama Dikenal',
+    'Kata Asing',
+    'Desa Keliru',
+    mother.nik,
+  ])
+    assert.ok(!shown.includes(secret), secret)
+  assert.match(shown, /value="Biasa Saja"/)
+  const result = (await ask('operator_desa', `/impor/${impor_id}/hasil.csv`)).body
+  assert.equal(result.match(/Baris ini rahasia/g)?.length, 5)
   const files = createImporFiles(testDb.db)
   const run: ImporRun = {
     ...register.setara,
@@ -133,6 +154,9 @@ test('a file of proposals seals whom it brings, with her children, and passes on
   const { records } = await openResult(run, await run.act((a) => getImpor(a, impor_id)))
   const names = (await Array.fromAsync(records())).flat().map(({ cells }) => cells[2])
   assert.deepEqual(names, ['nama_lengkap', 'Biasa Saja'], 'the administrator reads no secret row')
+  const whole: ImporRun = { ...run, act: (fn) => act(register, 'sistem', fn) }
+  const kept = await openResult(whole, await whole.act((a) => getImpor(a, impor_id)))
+  assert.equal((await Array.fromAsync(kept.records())).flat().length, 7, 'no row is deleted')
 })
 
 test('a register’s file does the same, and changes no fact of somebody known who asks for secrecy', async () => {

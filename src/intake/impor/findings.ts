@@ -134,7 +134,7 @@ async function readFile(
   wanted: ReadonlySet<number>,
   isGlance = false,
 ): Promise<Map<number, RowNow>> {
-  const { records, masksOf, wilayah } = await openResult(run, impor, isGlance)
+  const { records, hidden = new Set(), masksOf, wilayah } = await openResult(run, impor, isGlance)
   const masks = await masksOf(Math.min(...wanted), Math.max(...wanted))
   const rows = new Map<number, RowNow>()
   let header: Header | null = null
@@ -161,5 +161,9 @@ async function readFile(
     }
     if ((batch.at(-1)?.baris ?? 0) >= Math.max(...wanted)) break
   }
+  // its wish must stay, or a correction would propose her openly
+  for (const baris of wanted.intersection(hidden))
+    if (header)
+      rows.set(baris, { header, extra, cells: [], galat: [], kali: 0, wish: { tersegel: 'sendiri' } })
   return rows
 }

@@ -14,6 +14,7 @@ import type { ResultInput } from './result.ts'
 import { berkasOf, fileOf, idRange, idsOf, MOST_ROWS } from './store/row-ids.ts'
 import { seesProtected } from '../../platform/db/protection.ts'
 import { withoutSecret } from './read/values/wish.ts'
+import { emptyRows, findHiddenRows } from './find-hidden-rows.ts'
 import { findWaitingRows } from './compare/beda-store.ts'
 
 /** Everybody whose name is in the file reads that it was opened. */
@@ -31,11 +32,13 @@ export async function openResult(run: ImporRun, impor: Impor, isGlance = false):
   const readsAll = await run.act(
     async ({ actor }) => seesProtected(actor) || actor.petugas_id === impor.petugas_id,
   )
-  const withErased = readsAll ? all : withoutSecret(all)
+  const hidden = readsAll ? await findHiddenRows(run, impor, withoutErased(all)) : new Set<number>()
+  const withErased = readsAll ? emptyRows(all, hidden) : withoutSecret(all)
   const perkaraOf = await run.act((act) => findPerkara(act, impor))
   return {
     records: withoutErased(withErased),
     withErased,
+    hidden,
     kamus,
     tanggal,
     tujuan,

@@ -13,6 +13,8 @@ export interface ResultInput {
   records: ReadRecords
   /** For a stored import: also a record without cells for each person who was erased. */
   withErased?: ReadRecords
+  /** Secret rows that their sender no longer reads. They have no cells either. */
+  hidden?: ReadonlySet<number>
   /** How many records were checked. */
   jumlah: number
   kamus: RelationCodes
@@ -32,6 +34,7 @@ export interface ResultInput {
 export const RESULT_HEAD: readonly string[] = ['baris', 'kode', 'temuan', 'penjelasan']
 
 const DOUBTED_ROW = 'Baris ini tidak disimpan selama belum dipastikan siapa orangnya.'
+const HIDDEN_ROW = 'Baris ini rahasia, jadi isinya tidak ditampilkan lagi.'
 const ERASED_ROW = 'Data orang ini sudah dihapus.'
 /** Every row has as many cells as the head, so what stands behind the last column is told with the findings. */
 const SURPLUS = 'Di kanan kolom terakhir tertulis:'
@@ -51,7 +54,8 @@ export async function* resultRows(input: ResultInput): AsyncGenerator<string[][]
     const tiket = await input.tiketOf?.(first, last)
     for (const record of batch) {
       if (describe && record.cells.length === 0) {
-        rows.push([String(record.baris), '', '', ERASED_ROW, ...Array.from({ length: width }, () => '')])
+        const why = input.hidden?.has(record.baris) ? HIDDEN_ROW : ERASED_ROW
+        rows.push([String(record.baris), '', '', why, ...Array.from({ length: width }, () => '')])
         continue
       }
       if (describe) {

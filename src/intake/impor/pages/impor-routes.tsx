@@ -43,7 +43,7 @@ import { mendRow, readMore, requireMendable } from '../mend-row.ts'
 import { RegisterPage } from './register-page.tsx'
 import { type ResultInput, resultCsv } from '../result.ts'
 import { openResult, requireHandedOver } from '../result-store.ts'
-import { RowPage } from './row-page.tsx'
+import { HiddenRowPage, RowPage } from './row-page.tsx'
 import { type ImporInput, mayImport, refusalOf } from '../run-impor.ts'
 import { listKept } from '../take-back/list-kept.ts'
 import { findTarik, listOwnTarik } from '../take-back/tarik-store.ts'
@@ -327,9 +327,10 @@ function addRowPage(app: FastifyInstance, deps: ImporDeps): void {
     )
     const place = await placeOf(run, impor, baris)
     const props = { context: pageContext(request), at: `${IMPOR}/${impor_id}`, baris, place, penolakan: null }
+    const form = <RowPage {...row} {...props} cells={cells} tujuan={impor.tujuan} />
     return sendAnswer(
       reply,
-      htmlAnswer(renderPage(<RowPage {...row} {...props} cells={cells} tujuan={impor.tujuan} />)),
+      htmlAnswer(renderPage(row.cells.length > 0 ? form : <HiddenRowPage {...props} />)),
     )
   })
   routes.post(

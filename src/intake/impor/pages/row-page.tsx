@@ -1,6 +1,7 @@
 import { Button } from '../../../platform/web/components/button/button.tsx'
 import { ErrorSummary } from '../../../platform/web/components/error-summary/error-summary.tsx'
 import { Input } from '../../../platform/web/components/input/input.tsx'
+import { say } from '../../../platform/lib/language.ts'
 import { Page, type PageContext } from '../../../platform/web/page.tsx'
 import { formatAdvice, type Galat } from '../check/finding.ts'
 import type { Tujuan } from '../check/check-types.ts'
@@ -21,6 +22,17 @@ interface RowPageProps {
   galat: readonly Galat[]
   /** Set when the typed values can't be read as a row. */
   penolakan: Pick<Refusal, 'kolom' | 'pesan'> | null
+}
+
+/** A row that its sender no longer reads. */
+export function HiddenRowPage({ context, at, place }: Pick<RowPageProps, 'context' | 'at' | 'place'>) {
+  const judul = `Baris ${place}`
+  return (
+    <Page context={context} judul={judul} kembali={at}>
+      <h1 class="govuk-heading-l">{judul}</h1>
+      <p class="govuk-body">{say('lihat_lindung.baris_rahasia')}</p>
+    </Page>
+  )
 }
 
 /** One row of a file, to correct: each column with its value and its findings. */

@@ -25,7 +25,7 @@ import { findOtherKind } from '../list-kinds.ts'
 import { redateImpor } from '../redate-impor.ts'
 import { DATA_DAY } from '../susunan/note-old-titles.ts'
 import type { ImporRun } from '../store/impor-run.ts'
-import { type Impor, mayRedate } from '../store/impor-store.ts'
+import { type Impor, isChecked, mayRedate } from '../store/impor-store.ts'
 import { arrangeImpor } from '../susunan/arrange-impor.ts'
 import { openWaiting } from '../susunan/open-waiting.ts'
 import { isAnswer, pickAnswers } from '../susunan/apply-answers.ts'
@@ -33,7 +33,8 @@ import { SHOWN_HEADS, withHeads, withoutRenumbered } from '../susunan/choose-hea
 import { answerSheet } from '../susunan/fill-sheet.ts'
 import { findDraft, saveDraft } from '../susunan/keep-draft.ts'
 import { SusunanPage, type SusunanProps } from './susunan-page.tsx'
-import { openRows } from '../sheet/open-rows.ts'
+import { openResult } from '../result-store.ts'
+import { type OpenRows, openRows } from '../sheet/open-rows.ts'
 import { readSheet } from '../sheet/read-sheet.ts'
 
 type Opened = { run: ImporRun; impor: Impor }
@@ -87,8 +88,24 @@ export function addSusunanPage(app: FastifyInstance, path: string, openRun: Open
 async function showSheet(props: Omit<SusunanProps, 'rows'>, view: SheetView): Promise<Answer> {
   const { waiting } = props
   const rows = await openRows(props.run, props.impor, waiting, view)
-  const page = <SusunanPage {...props} rows={rows} />
+  const page = <SusunanPage {...props} {...(await withoutHidden(props, rows))} />
   return htmlAnswer(renderPage(page), props.galat === null ? 200 : 422)
+}
+
+/** A stored file can be read again, but its secret rows stay empty, and no family is previewed. */
+async function withoutHidden(
+  { run, impor, waiting }: Omit<SusunanProps, 'rows'>,
+  rows: OpenRows,
+): Promise<Pick<SusunanProps, 'waiting' | 'rows'>> {
+  const isAsked = isChecked(impor) && impor.susunan?.kolom.includes('tersegel')
+  const { hidden } = isAsked ? await openResult(run, impor) : {}
+  if (!hidden?.size) return { waiting, rows }
+  const shown = rows.page.rows.map((row) => {
+    if (row.isHead || !hidden.has(row.number)) return row
+    const result = row.result && { kind: row.result.kind, text: say('hasil_baris.rahasia') }
+    return { ...row, cells: row.cells.map(() => ''), ...(result && { result }) }
+  })
+  return { waiting: { ...waiting, families: [] }, rows: { ...rows, page: { ...rows.page, rows: shown } } }
 }
 
 interface Read extends Pick<SusunanProps, 'impor' | 'waiting' | 'faults'> {
