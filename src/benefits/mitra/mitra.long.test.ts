@@ -20,6 +20,7 @@ import { act, actor, createRegency, DESA, DESA_LAIN } from '../../../test/suppor
 import { enqueue } from '../../platform/db/jobs/enqueue.ts'
 import { canonicalJson } from '../../platform/lib/codes/jcs.ts'
 import { pythonJson } from './dci/python-json.ts'
+import { saveSilence } from '../../core/kabar/silence.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { taskListOf } from '../../main/worker/worker.ts'
 import { changeIndividu, sealIndividu } from '../../core/penduduk/change-individu.ts'
@@ -79,7 +80,7 @@ const factsOf = (nama: string, tahun: number, kode_desa = DESA) => ({
   ...{ nama_lengkap: nama, nik: nikOf(nama), nama_ibu_kandung: 'Wagiyem', tempat_lahir: 'Bogor' },
   ...({ tanggal_lahir: `${tahun}-08-17`, presisi_tanggal: 'hari', jenis_kelamin: 'P' } as const),
   ...{
-    telepon: '0812',
+    telepon: `08120000${tahun}`,
     alamat: 'Jl. Melati 1',
     kode_desa,
     status_kawin: 2,
@@ -345,6 +346,20 @@ test('every well-formed language tag is a locale, and nothing else', async () =>
   for (const locale of tags) assert.equal(await statusWith(locale), 200, String(locale))
   for (const locale of ['english!', 'e', 'id-', 'id ID', 62])
     assert.equal(await statusWith(locale), 400, String(locale))
+})
+
+test('a partner gets no number that has asked for silence', async (t) => {
+  const as = await createMitra(regency, {
+    kode_mitra: 'penelepon',
+    kolom_mitra: ['telepon', 'tanggal_lahir'],
+  })
+  const readPhone = async () =>
+    (await search(where({ age: { $gt: 70 } }), as, { sender_id: 'penelepon' })).data?.reg_records[0]
+      ?.demographic_info?.phone_number
+  t.after(() => testDb.owner.query('delete from senyap'))
+  assert.deepEqual(await readPhone(), ['081200001951'])
+  await act(regency, 'sistem', (a) => saveSilence(a, '6281200001951'))
+  assert.equal(await readPhone(), undefined)
 })
 
 test('a partner sees and asks only what its permission names', async () => {

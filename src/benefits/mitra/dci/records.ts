@@ -1,4 +1,5 @@
 import { sql } from 'kysely'
+import { findSilenced } from '../../../core/kabar/silence.ts'
 import type { Act } from '../../../platform/audit/act.ts'
 import { CODE_WORDS } from '../../../core/penduduk/cells/code-tables.ts'
 import type { Rank } from '../../../core/penduduk/desil.ts'
@@ -32,6 +33,8 @@ interface Known {
   act: Act
   mitra: Mitra
   facts: ReadonlyMap<string, IndividuVersi>
+  /** A partner would call or write to these numbers, which have asked for silence. */
+  silenced: ReadonlySet<string>
   cards: ReadonlyMap<string, string>
   ranks: ReadonlyMap<string, Rank>
   aid: ReadonlyMap<string, readonly string[]>
@@ -60,10 +63,13 @@ export async function tellPeople(
   const ids = people.map(({ individu_id }) => individu_id)
   const families = found.map(({ keluarga_id }) => keluarga_id)
   const may = (kolom: KolomMitra) => maySee(mitra, { kolom })
+  const facts = await findFaktaPenerima(act, ids)
+  const numbers = may('telepon') ? [...facts.values()].flatMap(({ telepon }) => telepon ?? []) : []
   const known: Known = {
     act,
     mitra,
-    facts: await findFaktaPenerima(act, ids),
+    facts,
+    silenced: await findSilenced(act, numbers),
     cards: may('no_kk') ? await findNoKkBulk(act, ids) : new Map(),
     ranks: may('desil') ? await findRanks(act, families) : new Map(),
     aid: may('bantuan') ? await findAidOf(act, mitra, found) : new Map(),
@@ -222,7 +228,7 @@ function tellMember(known: Known, { individu_id }: Person): DciRecord {
   const sex = may('jenis_kelamin', fakta?.jenis_kelamin)
   const kode_desa = may('kode_desa', fakta?.kode_desa)
   const alamat = may('alamat', fakta?.alamat)
-  const telepon = may('telepon', fakta?.telepon)
+  const telepon = known.silenced.has(fakta?.telepon ?? '') ? undefined : may('telepon', fakta?.telepon)
   const disabilitas = may('disabilitas', fakta?.disabilitas)
   return dropUnknown({
     '@type': 'Member',
