@@ -220,6 +220,19 @@ test('/kunjungi asks about danger, and its receipt begins with the numbers', asy
   assert.doesNotMatch(calm.body, /id="bahaya"/)
 })
 
+test('a receipt that tells of violence is shown once, because he may take the telephone next', async () => {
+  for (const [bahaya, isKept] of [
+    ['violence', false],
+    ['hunger', true],
+  ] as const) {
+    const reader = new Reader(app)
+    const typed = { ...VISIT, kode: createCode(), nama_lengkap: 'Sekali Saja', bahaya }
+    const { body } = await reader.post('/kunjungi', typed)
+    assert.equal(body.includes('hanya tampil sekali'), !isKept, bahaya)
+    assert.equal((await reader.get('/usul/tanda-terima')).body.includes(receiptOf(body).pin), isKept, bahaya)
+  }
+})
+
 test('a form with a mistake still shows the numbers and reaches an officer', async () => {
   const cerita = 'Nenek lumpuh ditinggal sendirian'
   const { body } = await askForVisit({ nama_lengkap: 'Nenek', desa: 'zzzz', cerita })

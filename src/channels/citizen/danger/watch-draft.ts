@@ -88,6 +88,11 @@ export function keepSilence(applied: Answers, all: Answers): Answers {
   )
 }
 
+/** Did the form tell of violence or ask for silence? Then whoever takes the telephone next may be the danger. */
+export function isPhoneUnsafe(answers: Answers): boolean {
+  return readMark(answers)?.dangers.some((one) => one === 'violence' || one === 'silence') ?? false
+}
+
 function readMark(answers: Answers): Raised | null {
   const { dangers = '', isPassed } = answers[MARK] ?? {}
   const known = DANGERS.filter((one) => dangers.includes(one))

@@ -45,7 +45,7 @@ import { sayAnswer } from './say-answer.ts'
 import { PlaceQuestion } from './place-question.tsx'
 import { ReceiptPage } from './receipt-pages.tsx'
 import { openChoice, type PlaceQuery, sealChoice } from './place-choice.ts'
-import { type DraftWatch, showMark } from '../danger/watch-draft.ts'
+import { isPhoneUnsafe, type DraftWatch, showMark } from '../danger/watch-draft.ts'
 import { isSecretForm } from './secret-form.ts'
 import { wantsHtml } from '../../../platform/http/problem-page.tsx'
 
@@ -289,11 +289,13 @@ export class FormPages {
       alamat: `${request.protocol}://${request.host}`,
     }
     // whoever takes the telephone next must find no way to it
-    if (isSecretForm(draft.answers)) setFormCookie(request, reply, this.#deps.form.spec.kind, null)
+    const isSecret = isSecretForm(draft.answers) || isPhoneUnsafe(draft.answers)
+    if (isSecret) setFormCookie(request, reply, this.#deps.form.spec.kind, null)
     const page = (
       <ReceiptPage
         {...this.#context(request, draft.answers)}
         {...{ tiket, pin: pin ?? '', kantor, logged }}
+        isSecret={isSecret}
       />
     )
     return sendPage(reply, 200, page)
