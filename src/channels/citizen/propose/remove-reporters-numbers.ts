@@ -77,7 +77,6 @@ async function readForms(
   const people = new Map(cases.map(({ perkara_id, individu_id }) => [perkara_id, individu_id]))
   const { rows } = await sql<{ perkara_id: string; catatan_id: string; isi_enc: Buffer }>`
     select distinct on (c.perkara_id) c.perkara_id, c.catatan_id, c.isi_enc from catatan c
-    join usulan u on u.perkara_id = c.perkara_id and u.kode_kabkota = c.kode_kabkota
     where c.perkara_id = any (${[...people.keys()]}::uuid[]) and c.kode_kabkota = ${kode_kabkota} and c.jenis = 'pernyataan'
     order by c.perkara_id, c.waktu`.execute(act.tx)
   const keys = await openSubjectKeys(act, [...people.values()])
