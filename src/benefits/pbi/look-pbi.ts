@@ -1,4 +1,3 @@
-import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import type { Keperluan } from '../../platform/audit/keperluan.ts'
 import { findWords, say } from '../../platform/lib/language.ts'
@@ -118,16 +117,8 @@ async function lookInsurance(act: Act, perkara: Perkara): Promise<Section> {
 }
 
 async function lookNotes(act: Act, perkara: Perkara): Promise<Section> {
-  const notes = (await hidesReporter(act, perkara)) ? [] : await findCatatan(act, pbi, perkara)
+  const notes = await findCatatan(act, pbi, perkara)
   return { title: say('lihat_pbi.keterangannya'), rows: notes.map(({ waktu, isi }) => [dateOf(waktu), isi]) }
-}
-
-/** A visitor goes into the house, so she reads nothing that a third person has sent. */
-async function hidesReporter({ tx, actor }: Act, { perkara_id, kode_kabkota }: Perkara): Promise<boolean> {
-  if (actor.peran !== 'petugas_lapangan') return false
-  const { rows } = await sql`select from tiket
-    where perkara_id = ${perkara_id} and kode_kabkota = ${kode_kabkota} and pengusul = 'lain'`.execute(tx)
-  return rows.length > 0
 }
 
 /** What BPJS could not use, and where to mend it; what came with the request; what the person answered. */

@@ -210,7 +210,7 @@ test('a stored number of a reporter goes, also from the past and from notices, u
       return [telepon?.slice(-4), sms.rowCount, versi]
     })
   await testDb.setJam('2026-11-11T09:00:00+07:00')
-  for (const _run of [1, 2]) {
+  for (let run = 0; run < 2; run++) {
     await removeReportersNumbers(regency.setara, actor('sistem'))
     assert.deepEqual(await readState(), [
       [undefined, 0, 3],
