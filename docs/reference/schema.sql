@@ -1246,7 +1246,7 @@ create index tiket_perkara_id on tiket (perkara_id);
 create policy lingkup on tiket using (dalam_lingkup(kode_kabkota, null) and perkara_tampak(perkara_id));
 grant update (pin_bi, pin_sendiri, dibuka, lewat, kunci) on tiket to setara_nasional, setara_pekerja;
 grant insert, select on tiket to setara_nasional, setara_pekerja, setara_petugas;
-grant update (pin_bi, pin_sendiri, dibuka, asal_id, asal_pin_bi, lewat, kunci) on tiket to setara_petugas;
+grant update (pengusul, pin_bi, pin_sendiri, dibuka, asal_id, asal_pin_bi, lewat, kunci) on tiket to setara_petugas;
 
 create table catatan (
   catatan_id uuid not null,

@@ -1,11 +1,15 @@
-import { Type } from 'typebox'
+import { type Static, type TObject, Type } from 'typebox'
 import type { Act } from '../../platform/audit/act.ts'
 import { Problem } from '../../platform/lib/problem.ts'
+import { uuidFrom } from '../../platform/lib/uuid.ts'
 import type { Kriteria262 } from '../../core/penduduk/keluarga/keluarga.ts'
 import { recordHunian262 } from '../../core/penduduk/hunian/record-hunian.ts'
 import { type Case, type CaseAct, defineAct, withCall } from '../../core/perkara/act.ts'
 import { Catatan } from '../../core/perkara/fields.ts'
 import { usulan } from '../../intake/usulan/public.ts'
+import { VISIT_FACTS } from '../../records/individu/public.ts'
+import { excludeSender } from './kunjungan/exclude-sender.ts'
+import { recordVisitFacts } from './kunjungan/record-visit-facts.ts'
 import { isAbsentSql } from './kunjungan/tindak-lanjut-store.ts'
 import { CONFIRMING, MEETING, recordMeetings } from './pertemuan/record-meetings.ts'
 import { requireSearched } from './pertemuan/unmet-needs.ts'
@@ -33,15 +37,21 @@ export const Kriteria = Type.Object({
   listrik_450: Jawaban,
 })
 
+/** What one person told her visitor. Without `pengirim_boleh_baca` the sender of her proposal keeps what he has. */
+const PERSONAL = { ...VISIT_FACTS, pengirim_boleh_baca: Jawaban }
+
 /**
  * Records a field officer's visit, with earlier visits and attempts: the answers of Kepmensos 262, or other evidence
  * (a homeless person has no floor to look at), or that the person was not found. The answers become a
  * version of the family's dwelling. Problems: masukan.tidak_sah (a day to come, or long ago), usulan.bukti_kurang,
- * usulan.kunjungan_kurang (not found after too few attempts: missVisit records each attempt until then).
+ * usulan.kunjungan_kurang (not found after too few attempts: missVisit records each attempt until then), and those of
+ * recordVisitFacts.
  */
 export const recordVerifikasiLapangan = defineAct(usulan, 'recordVerifikasiLapangan', {
   correction: { final: 'kunjungan' },
-  ke: { terverifikasi_lapangan: {} },
+  ke: { terverifikasi_lapangan: PERSONAL },
+  // the family's form asks these member by member
+  unasked: () => Object.keys(PERSONAL),
   rests: isAbsentSql,
   fields: {
     hasil: Type.Enum(['ditemui', 'tidak_ditemukan']),
@@ -72,6 +82,7 @@ export const recordVerifikasiLapangan = defineAct(usulan, 'recordVerifikasiLapan
     }))
     await insertVerifikasi(act, usulan, 'lapangan', seen)
     await recordMeetings(act, cases)
+    for (const one of cases) await recordPersonal(act, one)
   },
 })
 
@@ -87,6 +98,23 @@ export const recordCopiedVisit: CaseAct = withCall({
 type Visit = Case & { input: { kunjungan: readonly { tanggal: string }[]; kriteria?: Answers } }
 type Answers = { [K in keyof Kriteria262]?: boolean }
 
+type Personal = Static<TObject<typeof PERSONAL>> & { hasil: string; dijawab_sendiri?: boolean }
+
+async function recordPersonal(act: Act, { perkara, input }: Visit & { input: Personal }): Promise<void> {
+  const { individu_id } = perkara
+  if (individu_id === null) return
+  const tanggal = lastDayOf(input.kunjungan)
+  if (input.pengirim_boleh_baca === false)
+    await excludeSender(act, { individu_id, tanggal, telepon: input.telepon })
+  const heard = { peristiwa_id: uuidFrom(input.peristiwa_id, individu_id), individu_id, tanggal }
+  const isWitnessed = input.hasil === 'ditemui' && input.dijawab_sendiri !== false
+  await recordVisitFacts({ ...act, isWitnessed }, heard, input)
+}
+
+function lastDayOf(visits: readonly { tanggal: string }[]): string {
+  return visits.reduce((last, { tanggal }) => (tanggal > last ? tanggal : last), '')
+}
+
 function isAnswered(kriteria: Answers | undefined): boolean {
   return Object.keys(kriteria ?? {}).length > 0
 }
@@ -99,7 +127,7 @@ function recordHunian(act: Act, cases: readonly Visit[]): Promise<ReadonlyMap<st
   const seen = new Map(
     cases.flatMap(({ perkara: { keluarga_id, kode_kabkota }, input: { kriteria, kunjungan } }) => {
       if (keluarga_id === null || !isAnswered(kriteria)) return []
-      const tanggal_sumber = kunjungan.reduce((last, { tanggal }) => (tanggal > last ? tanggal : last), '')
+      const tanggal_sumber = lastDayOf(kunjungan)
       const row = {
         ...NOT_SEEN,
         ...kriteria,

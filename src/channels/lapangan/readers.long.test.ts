@@ -109,6 +109,7 @@ const TEXTS: Readonly<Record<string, readonly string[]>> = {
   no_kk: ['3201010101100001', '3201010101100002'],
   meteran: ['52100000001', '52100000002'],
   telepon: ['081234567890', '081234567891'],
+  telepon_anggota: ['081234567890', '081234567891'],
 }
 
 function valuesOf({ nama, jenis, pilihan = [], batas = [0, 0] }: Soal): readonly Nilai[] {
@@ -218,6 +219,8 @@ function readersOfVisit(nama: string): readonly string[] {
     // it only opens the questions about needs
     kebutuhan: [],
     kesulitan_anak: ['found'],
+    // visit-page.long.test.ts has a sender whom it excludes
+    pengirim_boleh_baca: ['found'],
     pendidikan: ['stored', 'handOver'],
     rekomendasi: ['advice', 'handOver'],
     alasan: ['advice'],

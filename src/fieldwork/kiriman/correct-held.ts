@@ -4,6 +4,7 @@ import type { Act } from '../../platform/audit/act.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { findVisitDayFault, todayOf } from '../../core/periode/local-day.ts'
 import { NEEDS_ANSWERS } from './instrumen/instrumen-akomodasi.ts'
+import { SENDER_QUESTION } from './instrumen/instrumen-anggota.ts'
 import type { Jawaban, Nilai, Soal } from './instrumen/instrumen.ts'
 import { isApplied, isPlausibleDay } from './judge-kiriman.ts'
 import type { KirimanRow } from './kiriman-store.ts'
@@ -31,6 +32,7 @@ const VISITORS_OWN: readonly string[] = [
   'rekomendasi',
   'kesimpulan',
   'tersegel',
+  SENDER_QUESTION.nama,
   ...NEEDS_ANSWERS,
 ]
 

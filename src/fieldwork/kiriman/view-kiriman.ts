@@ -42,6 +42,8 @@ const PARTS: Readonly<Record<string, string>> = {
   pekerjaan: 'Pekerjaan atau pendidikan',
   kelas: 'Kelas',
   nik: 'NIK',
+  identitas: 'Lahir, jenis kelamin, atau nama ibu',
+  kontak: 'Alamat atau telepon',
   kesehatan: 'Kesulitan dan kesehatan',
 }
 const RAW_CHARACTERS = 8_000

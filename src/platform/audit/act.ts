@@ -30,6 +30,8 @@ export interface Act {
   pencatatan?: { pencatatan_id: string; pihak: Pihak; untuk?: string }
   /** Two people have decided what this act changes, so no list waits for another. */
   isSeconded?: true
+  /** The people whose facts it changes saw a visitor write them down, so no letter tells them. */
+  isWitnessed?: boolean
   /** It comes through a door for many cases, which shows none of them whole. */
   isBulk?: true
   /** A program sends it. What has to wait for a person is kept, where a page would ask its officer. */

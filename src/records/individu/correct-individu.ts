@@ -37,6 +37,17 @@ const IDENTITY = {
   nama_ibu_kandung: Type.Optional(Text),
   status_kawin: Type.Optional(codes(4)),
 }
+/** For somebody who knows no date of birth: her age in years on the day `mulai`. */
+const Umur = Type.Optional(Type.Integer({ minimum: 0, maximum: 110 }))
+/** The fields for what a visitor asks when the register lacks it. */
+export const VISIT_FACTS = {
+  tanggal_lahir: IDENTITY.tanggal_lahir,
+  umur: Umur,
+  jenis_kelamin: IDENTITY.jenis_kelamin,
+  nama_ibu_kandung: IDENTITY.nama_ibu_kandung,
+  alamat: SMALL.alamat,
+  telepon: SMALL.telepon,
+}
 const FACTS = Type.Object({ ...SMALL, ...IDENTITY })
 const CORRECTABLE = Object.keys(FACTS.properties) as (keyof Static<typeof FACTS>)[]
 const SOURCES = ['warga', 'dokumen', 'kunjungan'] as const
@@ -61,13 +72,15 @@ export const correctIndividu = defineOfficeAct('individu', 'correctIndividu', {
     mulai: Tanggal,
     ...SMALL,
     ...IDENTITY,
+    umur: Umur,
     kosongkan: Type.Optional(Type.Array(Type.Enum([...CLEARABLE]))),
     tersegel: Tersegel,
   },
   async run(act, { peristiwa_id, individu_id, menurut, bukti, mulai, kosongkan = [], tersegel, ...sent }) {
     const told = Value.Clean(FACTS, { ...sent }) as Static<typeof FACTS>
     const cleared: Partial<IndividuFakta> = Object.fromEntries(kosongkan.map((name) => [name, null]))
-    const fakta: Partial<IndividuFakta> = { ...cleared, ...told }
+    const estimate = told.tanggal_lahir === undefined ? estimateBirth(sent.umur, mulai) : {}
+    const fakta: Partial<IndividuFakta> = { ...cleared, ...estimate, ...told }
     const person = await findPerson(act, individu_id)
     requirePast(act, mulai)
     if (Object.keys(fakta).length === 0)
@@ -79,13 +92,17 @@ export const correctIndividu = defineOfficeAct('individu', 'correctIndividu', {
     const correct = async () => {
       const source = { sumber: menurut, tanggal_sumber: mulai, bukti }
       await requireNewest(act, person.individu_id, fakta, source)
-      const change = { ...fakta, ...precisionOf(fakta) }
+      const change = { ...fakta, ...precisionOf(fakta, told.tanggal_lahir !== undefined) }
       await changeIndividu(act, { ...source, individu_id: person.individu_id, fakta: change })
       await tellPhone(act, person.individu_id, fakta)
     }
     await storeProtected(act, person, answered, () => recordPeristiwa(act, [person], event, correct))
   },
 })
+
+function estimateBirth(umur: number | undefined, mulai: string): Partial<IndividuFakta> {
+  return umur === undefined ? {} : { tanggal_lahir: `${Number.parseInt(mulai, 10) - umur}-01-01` }
+}
 
 /** Who visits a person writes down an identity that is unknown, but does not change a known one. */
 async function requireAllowed(act: Act, individu_id: string, names: readonly string[]): Promise<void> {
@@ -127,7 +144,7 @@ async function requireNewest(
 }
 
 /** A birth date that somebody can show is known to the day. */
-function precisionOf({ tanggal_lahir }: Partial<IndividuFakta>): Partial<IndividuFakta> {
+function precisionOf({ tanggal_lahir }: Partial<IndividuFakta>, isShown: boolean): Partial<IndividuFakta> {
   if (tanggal_lahir === undefined) return {}
-  return { presisi_tanggal: tanggal_lahir === null ? 'perkiraan' : 'hari' }
+  return { presisi_tanggal: isShown ? 'hari' : 'perkiraan' }
 }

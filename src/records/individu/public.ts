@@ -44,7 +44,7 @@ export {
 
 // Changing a person or a family
 export { type ChangedValue, findChangedValues } from './changed-values.ts'
-export { correctIndividu } from './correct-individu.ts'
+export { correctIndividu, VISIT_FACTS } from './correct-individu.ts'
 export { addAnggota, addedBy } from './keluarga/add-anggota.ts'
 export {
   Followers,

@@ -1,6 +1,8 @@
 import { roundPosition } from '../../../platform/lib/fields/position.ts'
 import {
   blocksOfTask,
+  type Fault,
+  findFaults,
   isAsked,
   type Isian,
   isTitik,
@@ -12,6 +14,10 @@ import {
   type Jawaban,
   type Nilai,
 } from '../../../fieldwork/kiriman/instrumen/instrumen.ts'
+import {
+  findUnansweredSender,
+  SENDER_QUESTION,
+} from '../../../fieldwork/kiriman/instrumen/instrumen-anggota.ts'
 import type { Kiriman, Tugas } from '../../../fieldwork/kiriman/protocol.ts'
 import { guessToday, isWithin, type ListDays } from './days.ts'
 
@@ -84,6 +90,20 @@ export function isUsulan({ sasaran, anggota }: Kiriman): boolean {
 export function askedBlocks(draft: Draft): Blok[] {
   const { jawaban } = keepAsked(draft.blocks, draft)
   return draft.blocks.filter((blok) => isAsked(blok, jawaban))
+}
+
+/** What keeps a form from being finished. */
+export function findDraftFaults(draft: Draft): Fault[] {
+  const { nama } = SENDER_QUESTION
+  const hasQuestion = draft.blocks.some(({ soal }) => soal.some((one) => one.nama === nama))
+  const isShown = (n: number): boolean => {
+    const known = draft.tugas.anggota.find(({ individu_id }) => individu_id === draft.anggota[n]?.individu_id)
+    return hasQuestion && !known?.lewati?.includes(nama)
+  }
+  return [
+    ...findFaults(draft.blocks, draft),
+    ...findUnansweredSender(keepAsked(draft.blocks, draft), isShown),
+  ]
 }
 
 /** Undefined takes the answer away. */

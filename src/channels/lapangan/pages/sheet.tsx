@@ -7,6 +7,7 @@ import {
   type Pilihan,
   type Soal,
 } from '../../../fieldwork/kiriman/instrumen/instrumen.ts'
+import { PERSONAL_QUESTIONS } from '../../../fieldwork/kiriman/instrumen/instrumen-anggota.ts'
 
 /** More options than these are written out by hand. */
 const MOST_BOXES = 26
@@ -35,7 +36,15 @@ export function Sheet({ tugas }: { tugas: NewTugas }) {
         if (blok.isForSome) return <Needs blok={blok} members={tugas.anggota} />
         if (blok.isDtsen && blok.tiap_anggota)
           return <Rows kode={kode} blok={withCodes(blok)} names={names} />
-        if (blok.tiap_anggota) return <Rows kode={kode} blok={blok} names={names} />
+        if (blok.tiap_anggota) {
+          const soal = blok.soal.filter((one) => !PERSONAL_QUESTIONS.includes(one))
+          return (
+            <>
+              <Rows kode={kode} blok={{ ...blok, soal }} names={names} />
+              <Personal blok={blok} members={tugas.anggota} />
+            </>
+          )
+        }
         if (tujuan === 'cacah')
           return <Rows kode={kode} blok={blok} names={Array.from({ length: DWELLINGS }, () => '')} />
         return <Questions blok={blok} />
@@ -72,6 +81,20 @@ function Questions({ blok }: { blok: Blok }) {
         ))}
       </tbody>
     </table>
+  )
+}
+
+/** What only some members are asked stands under their names. */
+function Personal({ blok, members }: { blok: Blok; members: NewTugas['anggota'] }) {
+  return (
+    <>
+      {members.map(({ nama, lewati }) => {
+        const soal = blok.soal.filter(
+          (one) => PERSONAL_QUESTIONS.includes(one) && !lewati?.includes(one.nama),
+        )
+        return soal.length > 0 && <Questions blok={{ ...blok, judul: nama, soal }} />
+      })}
+    </>
   )
 }
 

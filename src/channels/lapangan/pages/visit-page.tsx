@@ -10,6 +10,7 @@ import {
   type Pilihan,
   type Soal,
 } from '../../../fieldwork/kiriman/instrumen/instrumen.ts'
+import { FACT_QUESTIONS, SENDER_QUESTION } from '../../../fieldwork/kiriman/instrumen/instrumen-anggota.ts'
 import { NONE, rowsOf, type Typed, typedTexts } from '../../../fieldwork/kiriman/instrumen/read-form.ts'
 import { Saved, Whereabouts } from './route-page.tsx'
 import { listYesNo } from './sheet.tsx'
@@ -161,7 +162,10 @@ function Members({ blok, form }: { blok: Blok; form: Form }) {
   )
 }
 
-/** One line for a member, which opens when something has changed. */
+/** Left unanswered, these cost her aid or her privacy. */
+const PRESSING: readonly Soal[] = [FACT_QUESTIONS.tanggal_lahir, SENDER_QUESTION]
+
+/** One line for a member, which opens when something has changed or a question is pressing. */
 function Member({
   blok,
   at,
@@ -184,7 +188,7 @@ function Member({
   )
   const missing = known && asked.includes(MEMBER_NIK) && 'NIK belum tercatat'
   return (
-    <details open={isTouched(form, at)}>
+    <details open={isTouched(form, at) || asked.some((soal) => PRESSING.includes(soal))}>
       <summary>
         {known?.nama ?? kodeOf(individu_id)}{' '}
         <span class="dim">

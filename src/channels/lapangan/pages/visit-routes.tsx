@@ -27,6 +27,10 @@ import {
 import type { NewTugas } from '../../../fieldwork/kiriman/tugas/describe-families.ts'
 import { openTugas } from '../../../fieldwork/kiriman/tugas/find-tugas.ts'
 import { findInstrumen, INSTRUMEN, type Jawaban } from '../../../fieldwork/kiriman/instrumen/instrumen.ts'
+import {
+  findUnansweredSender,
+  SENDER_QUESTION,
+} from '../../../fieldwork/kiriman/instrumen/instrumen-anggota.ts'
 import { getKiriman } from '../../../fieldwork/kiriman/kiriman-store.ts'
 import { INBOX } from '../../../fieldwork/kiriman/look-kiriman.ts'
 import { findNextVisit } from '../../../fieldwork/kiriman/tugas/next-visit.ts'
@@ -177,7 +181,11 @@ function readVisit(body: Typed) {
   const blocks = blocksFor(instrumen, sasaran.tujuan)
   const { jawaban, anggota, rows } = readForm(blocks, body)
   const onPage = (tempat: string) => tempat.replace(/(?<=^anggota\.)\d+/, (n) => String(rows[Number(n)]))
-  const missing = findFaults(blocks, { jawaban, anggota, tanggal })
+  const isShown = (n: number): boolean => `anggota.${rows[n]}.${SENDER_QUESTION.nama}` in body
+  const missing = [
+    ...findFaults(blocks, { jawaban, anggota, tanggal }),
+    ...findUnansweredSender(keepAsked(blocks, { jawaban, anggota }), isShown),
+  ]
   // a missing answer skips questions too, and is all that is wrong then
   const found = missing.length > 0 ? missing : findSkipped(blocks, { jawaban, anggota })
   const faults = found.map((one) => ({ ...one, tempat: onPage(one.tempat) }))

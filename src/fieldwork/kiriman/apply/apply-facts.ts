@@ -10,6 +10,7 @@ import { formatTanggal } from '../../../core/periode/calendar.ts'
 import { correctIndividu, findPeristiwa, recordSekolah } from '../../../records/individu/public.ts'
 import { confirmNeeds } from '../../../benefits/verifikasi/public.ts'
 import { applyHealth, type Seen } from './apply-health.ts'
+import { applyPersonal } from './apply-personal.ts'
 import { attemptBagian, type Bagian } from '../bagian.ts'
 import type { About } from '../find-about.ts'
 import { answersOf, findHomes, findMembers } from '../find-known.ts'
@@ -85,13 +86,14 @@ async function applyDwelling(
   return [await attemptBagian(act, 'rumah', () => recordHunian262(act, [hunian]))]
 }
 
-/** A member's missing NIK, and the job, schooling and health, where they differ from the register's. */
+/** A member's missing facts, and the job, schooling and health, where they differ from the register's. */
 export async function applyMember(
-  act: Act,
+  applier: Act,
   seen: Seen,
   fakta: IndividuVersi,
   answers: Jawaban,
 ): Promise<Bagian[]> {
+  const act: Act = { ...applier, isWitnessed: answers['dijawab_sendiri'] !== false }
   const { terima_id, tanggal: mulai } = seen
   const { individu_id, kode_desa } = fakta
   const known = answersOf(fakta, mulai)
@@ -100,7 +102,7 @@ export async function applyMember(
     const bukti = `Kunjungan ${formatTanggal(mulai)}`
     return { peristiwa_id: uuidFrom(terima_id, kunci), individu_id, mulai, bukti }
   }
-  const bagian: Bagian[] = []
+  const bagian = await applyPersonal(act, seen, individu_id, answers)
   const nik = textOf(answers, MEMBER_NIK.nama)
   if (nik !== undefined && nik !== fakta.nik) {
     const kunci = `nik/${individu_id}`

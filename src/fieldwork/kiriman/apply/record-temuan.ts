@@ -10,6 +10,7 @@ import {
 import { type Isian, isTitik, tellAnswer } from '../instrumen/check-answers.ts'
 import type { About } from '../find-about.ts'
 import { NEEDS_ANSWERS } from '../instrumen/instrumen-akomodasi.ts'
+import { FACT_QUESTIONS } from '../instrumen/instrumen-anggota.ts'
 import { type Blok, type Jawaban, MEMBER_NIK, type Soal } from '../instrumen/instrumen.ts'
 import type { KirimanRow } from '../kiriman-store.ts'
 import { numberOf, type Read, textOf } from '../read-kiriman.ts'
@@ -20,6 +21,9 @@ export type Released = TemuanContent['rincian']
 
 /** These have rows of their own. Health is told only of the member who has it. */
 const APART = ['rekomendasi', 'setuju_titik', 'titik', 'kesehatan', 'kebutuhan', 'lewat_video']
+
+/** Needs and a person's facts have their own record, which fewer people read. */
+const RECORDED = [...NEEDS_ANSWERS, ...[MEMBER_NIK, ...Object.values(FACT_QUESTIONS)].map(({ nama }) => nama)]
 
 /** Keeps what a visit found for who decides, after the inbox's copy is gone. `lampiran`: why held work is attached. */
 export async function recordTemuan(
@@ -36,10 +40,7 @@ export async function recordTemuan(
   // the criteria of work that was taken stand in the register, or are compared blindly
   const hidden: readonly string[] = lampiran === null ? [...APART, ...KRITERIA_262, 'setuju'] : APART
   const shown = questions(false).filter(({ nama }) => !hidden.includes(nama))
-  // needs and NIKs have their own record, which fewer people read
-  const personal = questions(true).filter(
-    ({ nama }) => !NEEDS_ANSWERS.includes(nama) && nama !== MEMBER_NIK.nama,
-  )
+  const personal = questions(true).filter(({ nama }) => !RECORDED.includes(nama))
   const members = anggota.flatMap((one) => {
     const individu_id = textOf(one, 'individu_id')
     return individu_id === undefined ? [] : [[individu_id, tellAll(personal, one)] as const]

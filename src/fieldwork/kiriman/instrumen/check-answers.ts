@@ -194,7 +194,7 @@ function findFault(
         `Isi bilangan ${batas.join(' sampai ')}.`,
       )
     case 'teks':
-      if (nama === 'telepon')
+      if (nama.startsWith('telepon'))
         return unless(
           typeof nilai === 'string' && PHONE.test(nilai.replace(/[\s.-]/g, '')),
           'Tulis nomornya, misalnya 0812 3456 7890, atau kosongkan.',

@@ -10,6 +10,7 @@ import {
 import type { Cover } from '../../../core/form/protection-question.ts'
 import type { Damage, UrgentNeed } from '../../../intake/kejadian/emergency.ts'
 import { ANY_NEEDS, NEED_OPTIONS, NEEDS_BLOCK } from './instrumen-akomodasi.ts'
+import { PERSONAL_QUESTIONS } from './instrumen-anggota.ts'
 import { DTSEN_HOME, DTSEN_MEMBERS } from './instrumen-dtsen.ts'
 import { HEALTH, HEALTH_WITH_CHILD, WHO, WHO_WITH_CHILD } from './instrumen-kesehatan.ts'
 import { createUsulanBlocks } from './instrumen-usulan.ts'
@@ -589,14 +590,21 @@ function renewFourth(blok: Blok): Blok[] {
   return [{ ...blok, soal: [...blok.soal, ...added] }]
 }
 
-/** What new visits ask. */
-export const INSTRUMEN: Instrumen = {
+const FIFTH: Instrumen = {
   versi: 5,
   blok: FOURTH.blok.flatMap(renewFourth),
 }
 
+/** What new visits ask. */
+export const INSTRUMEN: Instrumen = {
+  versi: 6,
+  blok: FIFTH.blok.map((blok) =>
+    blok.soal.includes(MEMBER_NIK) ? { ...blok, soal: [...blok.soal, ...PERSONAL_QUESTIONS] } : blok,
+  ),
+}
+
 /** A released version is never changed or removed: phones still hold work that was answered by it. */
-const VERSIONS: readonly Instrumen[] = [FIRST, SECOND, THIRD, FOURTH, INSTRUMEN]
+const VERSIONS: readonly Instrumen[] = [FIRST, SECOND, THIRD, FOURTH, FIFTH, INSTRUMEN]
 
 export function findInstrumen(versi: number): Instrumen | undefined {
   return VERSIONS.find((one) => one.versi === versi)

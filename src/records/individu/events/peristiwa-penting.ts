@@ -143,8 +143,9 @@ async function notifyPeristiwa(
 ): Promise<void> {
   const kode_kabkota = people[0]?.kode_kabkota ?? ''
   const ids = people.flatMap(({ records }) => records)
+  const told = { isNews: act.isWitnessed ?? false }
   // a letter must not tell the family that she has left, or the village, what she did and on which day
-  if (people.some(({ isSealed }) => isSealed)) return tellChange(act, kode_kabkota, ids, [])
+  if (people.some(({ isSealed }) => isSealed)) return tellChange(act, kode_kabkota, ids, [], told)
   const heads = [...after.keys()].filter((id) => isHead(after.get(id)) && !isHead(before.get(id)))
   const versions = await findVersionsBulk(act, jenis === 'perbaikan' ? ids : [])
   const listOwn = (id: string): StoredChange[] => {
@@ -159,7 +160,7 @@ async function notifyPeristiwa(
   // who succeeds a sealed head hears nothing, so neither does he when she has left the village
   for (const id of new Set(jenis === 'pindah_desa' ? ids : [...ids, ...heads])) {
     const own = ids.includes(id) ? listOwn(id) : []
-    await tellChange(act, kode_kabkota, [id], heads.includes(id) ? [...own, 'kepala'] : own)
+    await tellChange(act, kode_kabkota, [id], heads.includes(id) ? [...own, 'kepala'] : own, told)
   }
 }
 

@@ -1,10 +1,10 @@
 import type { ComponentChildren } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
 import { isPoor, metresOff } from '../../../../platform/lib/fields/position.ts'
-import { type Fault, findFaults, isFaultOf } from '../../../../fieldwork/kiriman/instrumen/check-answers.ts'
+import { type Fault, isFaultOf } from '../../../../fieldwork/kiriman/instrumen/check-answers.ts'
 import type { Blok } from '../../../../fieldwork/kiriman/instrumen/instrumen.ts'
 import type { Tugas } from '../../../../fieldwork/kiriman/protocol.ts'
-import { askedBlocks, type Draft, titleOf } from '../draft.ts'
+import { askedBlocks, type Draft, findDraftFaults, titleOf } from '../draft.ts'
 import type { Store } from '../store.ts'
 import { Block } from './block.tsx'
 import { Frame } from './frame.tsx'
@@ -83,7 +83,7 @@ function screenOfMembers({ siapa, isForSome, isDtsen }: Blok): typeof Members {
 }
 
 function faultsOf(draft: Draft, blok: Blok): Fault[] {
-  return findFaults(draft.blocks, draft).filter((fault) => isFaultOf(blok, fault))
+  return findDraftFaults(draft).filter((fault) => isFaultOf(blok, fault))
 }
 
 function NotSaved({ editor: { store, change } }: { editor: Editor }) {

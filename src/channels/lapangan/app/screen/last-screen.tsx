@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks'
-import { findFaults, isFaultOf, isTitik } from '../../../../fieldwork/kiriman/instrumen/check-answers.ts'
+import { isFaultOf, isTitik } from '../../../../fieldwork/kiriman/instrumen/check-answers.ts'
 import { guessToday, isDay, isWithin, tellDay } from '../days.ts'
-import { askedBlocks, type Draft, toKiriman } from '../draft.ts'
+import { askedBlocks, type Draft, findDraftFaults, toKiriman } from '../draft.ts'
 import { MishapNote } from './frame.tsx'
 import { slipOf } from './receipts.tsx'
 import type { Editor } from './use-draft.ts'
@@ -18,7 +18,7 @@ export function LastScreen({ editor: { draft, store, change }, onFault, onFinish
   const [hasFailed, setFailed] = useState(false)
   const { tanggal, days } = draft
   const finish = () => {
-    const [fault] = findFaults(draft.blocks, draft)
+    const [fault] = findDraftFaults(draft)
     if (!fault) return void store.finish(change(() => ({}))).then(onFinish, () => setFailed(true))
     onFault(askedBlocks(draft).find((blok) => isFaultOf(blok, fault))?.nama ?? '')
   }

@@ -1,6 +1,7 @@
 import { useState } from 'preact/hooks'
 import { isAsked, MOST_MEMBERS } from '../../../../fieldwork/kiriman/instrumen/check-answers.ts'
 import { type Jawaban, MEMBER_NIK, type Soal } from '../../../../fieldwork/kiriman/instrumen/instrumen.ts'
+import { PERSONAL_QUESTIONS } from '../../../../fieldwork/kiriman/instrumen/instrumen-anggota.ts'
 import { withAnswer } from '../draft.ts'
 import { Answers, type BlockProps } from './block.tsx'
 import { Question } from './question.tsx'
@@ -27,13 +28,18 @@ export function Members({ blok, editor, faults, onNext }: BlockProps) {
   )
 }
 
+/** The register has no answer to these, so they are asked also of a member who is the same as before. */
+function isUnrecorded(soal: Soal): boolean {
+  return [MEMBER_NIK, ...PERSONAL_QUESTIONS].some(({ nama }) => nama === soal.nama)
+}
+
 function Member({ n, blok, editor: { draft, change }, faults }: Omit<BlockProps, 'onNext'> & { n: number }) {
   const own = draft.anggota[n] ?? {}
   const known = draft.tugas.anggota.find(({ individu_id }) => individu_id === own.individu_id)
   const same: Jawaban = known ? { individu_id: known.individu_id, keberadaan: 'tinggal', ...known.awal } : {}
   const isAnswered = Object.keys(own).length > 1
-  const isNik = ({ nama }: Soal): boolean => nama === MEMBER_NIK.nama
-  const isSame = isAnswered && blok.soal.every((soal) => isNik(soal) || own[soal.nama] === same[soal.nama])
+  const isSame =
+    isAnswered && blok.soal.every((soal) => isUnrecorded(soal) || own[soal.nama] === same[soal.nama])
   const [isEditing, setEditing] = useState(isAnswered && !isSame)
   const set = (how: (one: Jawaban) => Jawaban) =>
     change(({ anggota }) => ({ anggota: anggota.map((one, at) => (at === n ? how(one) : one)) }))
@@ -74,7 +80,7 @@ function Member({ n, blok, editor: { draft, change }, faults }: Omit<BlockProps,
               Ubah
             </button>
           </div>
-          {asked.filter(isNik).map(ask)}
+          {asked.filter(isUnrecorded).map(ask)}
         </>
       ) : (
         asked.map(ask)

@@ -1,0 +1,39 @@
+import type { Act } from '../../../platform/audit/act.ts'
+import { recordAudit } from '../../../platform/audit/audit-store.ts'
+import { readPhoneNumber } from '../../../platform/lib/fields/phone-number.ts'
+import { findSmsNumber } from '../../../core/kabar/find-subscribers.ts'
+import { stopTargetOf } from '../../../core/kabar/sms-target.ts'
+import { changeIndividu } from '../../../core/penduduk/change-individu.ts'
+import { findFakta, findVersionsBulk } from '../../../core/penduduk/open-individu.ts'
+import { demoteFamilyTickets } from '../../../core/perkara/citizen/family-tickets.ts'
+import { newIndividuOf } from '../../../intake/usulan/public.ts'
+import { findRecord } from '../../../records/individu/public.ts'
+
+/**
+ * She told her visitor that whoever proposed her as family may read no more. His tickets become a neighbour's, and the
+ * number from his form leaves her record and her notices, unless she gave it as her own (`telepon`).
+ */
+export async function excludeSender(
+  act: Act,
+  visited: { individu_id: string; tanggal: string; telepon: string | undefined },
+): Promise<void> {
+  const person = await findRecord(act, visited.individu_id)
+  const { individu_id, records, kode_kabkota } = person
+  const cases = await demoteFamilyTickets(act, records, kode_kabkota)
+  if (cases.length === 0) return
+  await recordAudit(act, { jenis: 'usulan.exclude_sender', kode_kabkota, subject_id: individu_id, isi: {} })
+  // a form stores a number only in a record that it creates
+  const created = cases.map((id) => newIndividuOf(id)).filter((id) => records.includes(id))
+  const numbers = [...(await findVersionsBulk(act, created)).values()].map(([first]) =>
+    readPhoneNumber(first?.telepon ?? ''),
+  )
+  const isSenders = (telepon: string | null): boolean => {
+    const nomor = readPhoneNumber(telepon ?? '')
+    return nomor !== null && numbers.includes(nomor) && nomor !== readPhoneNumber(visited.telepon ?? '')
+  }
+  if (isSenders(await findSmsNumber(act, kode_kabkota, individu_id))) await stopTargetOf(act, person)
+  if (isSenders((await findFakta(act, individu_id)).telepon)) {
+    const source = { sumber: 'kunjungan', tanggal_sumber: visited.tanggal }
+    await changeIndividu(act, { ...source, individu_id, fakta: { telepon: null } })
+  }
+}
