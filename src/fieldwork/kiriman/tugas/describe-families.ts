@@ -25,6 +25,7 @@ import type { Family } from './find-families.ts'
 import { answersOf, findHomes, findMembers } from '../find-known.ts'
 import { INSTRUMEN, type Jawaban, MEMBER_NIK, type Titik } from '../instrumen/instrumen.ts'
 import type { Tugas } from '../protocol.ts'
+import { readUnasked } from '../read-unasked.ts'
 import { hasTujuan } from '../roles.ts'
 import { listSkippedByAge, NOT_WORKING } from '../../../core/penduduk/dtsen-codes.ts'
 import { asksDtsen } from '../../../core/petugas/asks-dtsen.ts'
@@ -94,6 +95,10 @@ async function readKnown(act: Act, families: readonly Family[]) {
       seen.flatMap(({ cases }) => cases),
     ),
     questions,
+    unaskedOf: await readUnasked(
+      act,
+      seen.flatMap(({ cases }) => cases),
+    ),
   }
 }
 
@@ -151,7 +156,7 @@ function describeFamily(act: Act, family: Family, known: Known, wilayah: string)
 function describeMember(
   fakta: IndividuVersi,
   hubungan: number | null,
-  { isVisit, hari }: Known,
+  { isVisit, hari, unaskedOf }: Known,
   found: DtsenFindings | null,
 ): Tugas['anggota'][number] {
   const { individu_id, tanggal_lahir } = fakta
@@ -161,6 +166,7 @@ function describeMember(
     ...(mayBeMother(fakta, hari) ? [] : ['hamil_bulan']),
     ...((years ?? 0) >= ADULT_YEARS ? ['kesulitan_anak'] : []),
     ...(hasNik(fakta) ? [MEMBER_NIK.nama] : []),
+    ...unaskedOf(fakta),
     ...listSkippedByAge(years),
   ]
   const awal = isVisit ? answersOf(fakta, hari) : {}

@@ -6,6 +6,7 @@ import type { Keperluan } from '../../../platform/audit/keperluan.ts'
 import { addDays } from '../../../platform/lib/date.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { kodeOf, uuid7, uuidFrom } from '../../../platform/lib/uuid.ts'
+import { findFaktaBulk } from '../../../core/penduduk/open-individu.ts'
 import { todayOf } from '../../../core/periode/local-day.ts'
 import { closeOf, periodeTujuan } from '../../../core/periode/periode.ts'
 import { findPlace } from '../../../core/periode/periode-store.ts'
@@ -21,6 +22,7 @@ import { type Family, findFamilies, readFamilies, readSealed } from './find-fami
 import type { Pilihan } from '../instrumen/instrumen.ts'
 import { notePonsel, type PonselRow } from '../ponsel-store.ts'
 import type { Daftar, Tugas } from '../protocol.ts'
+import { readUnasked } from '../read-unasked.ts'
 import { hasTujuan } from '../roles.ts'
 import { listOpenKejadian } from '../../../intake/kejadian/details.ts'
 
@@ -106,6 +108,11 @@ async function describeSealed(act: Act, family: Family): Promise<NewTugas> {
     people.map(({ individu_id }) => individu_id),
   )
   const { arahan, needsOf } = describeNeeds(act, family, wishes, people)
+  const facts = await findFaktaBulk(
+    act,
+    people.map(({ individu_id }) => individu_id),
+  )
+  const lewati = [...facts.values()].flatMap(await readUnasked(act, cases))
   return {
     ...NOBODY,
     pesan: arahan,
@@ -121,7 +128,7 @@ async function describeSealed(act: Act, family: Family): Promise<NewTugas> {
     wilayah: '',
     anggota: people.map((one) => {
       const akomodasi = needsOf(one.individu_id)
-      return { ...one, keterangan: '', awal: {}, ...(akomodasi.length > 0 && { akomodasi }) }
+      return { ...one, keterangan: '', awal: {}, lewati, ...(akomodasi.length > 0 && { akomodasi }) }
     }),
   }
 }
