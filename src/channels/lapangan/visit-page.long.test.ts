@@ -419,6 +419,8 @@ test('under a family’s shared key too, the excluded sender reads only that her
   const own = await requestVisit('Pak Pemegang', 'diri', '')
   const her = await requestVisit('Simbah Serumah', 'keluarga', '')
   await act(regency, 'budi', (one) => joinTickets(one, [own.ticket, her.ticket]))
+  // a ticket whose PIN only its sender saw is under no other key
+  await testDb.owner.query('update tiket set pin_sendiri = false where tiket = $1', [her.ticket.tiket])
   assert.ok(await DOORS['API']?.(her, { pengirim_boleh_baca: false }))
   for (const ke of ['usul_tidak_layak', 'tidak_layak']) await verify(regency, her.perkara_id, ke)
   const { reader, sesi } = await openCase(site, own.ticket)
