@@ -1,4 +1,5 @@
 import { KABAR_RULES, LETTER_ONLY } from '../../core/kabar/kabar-rules.ts'
+import { letterTicketId } from '../../core/perkara/citizen/outsider-tickets.ts'
 import {
   handTiket,
   issuePin,
@@ -9,7 +10,6 @@ import {
 } from '../../core/perkara/citizen/tiket.ts'
 import { usulan } from '../../intake/usulan/public.ts'
 import type { Act } from '../../platform/audit/act.ts'
-import { uuidFrom } from '../../platform/lib/uuid.ts'
 import type { Letter } from './arrange-letters.ts'
 import type { Surat } from './surat.ts'
 
@@ -45,7 +45,7 @@ async function giveOwnTickets(act: Act, notices: readonly Surat[]): Promise<Sura
       given.push(one)
       continue
     }
-    const own = { kiriman_id: uuidFrom(keyed_id, 'surat'), sebagai: 'pembuat' } as const
+    const own = { kiriman_id: letterTicketId(keyed_id), sebagai: 'pembuat' } as const
     const [receipt] = await handTiket(act, [
       { ...own, perkara_id: keyed_id, kode_kabkota, pengusul: 'diri', pin: null },
     ])

@@ -156,6 +156,15 @@ export async function chooseWhatsapp(act: Act, pengirim_bi: Buffer, isChosen: bo
   return rows[0]?.jumlah ?? 0
 }
 
+/** Her notices no longer go to somebody else's number. Its owner has not said STOP, so he still gets his own codes. */
+export async function dropForeignTarget(
+  { tx }: Act,
+  { individu_id, kode_kabkota }: Record<'individu_id' | 'kode_kabkota', string>,
+): Promise<void> {
+  await sql`update sms_tujuan set berhenti = ${NEVER_ASKED}
+    where individu_id = ${individu_id} and kode_kabkota = ${kode_kabkota} and berhenti is null`.execute(tx)
+}
+
 export async function stopTargetOf(
   act: Act,
   person: Record<'individu_id' | 'kode_kabkota', string>,

@@ -1,3 +1,4 @@
+import type { Pengusul } from '../../core/perkara/citizen/tiket.ts'
 import { isFakta, isSmall, type KolomPerubahan } from './kolom.ts'
 import { hasWish, type ProtectionWish } from '../../core/form/protection-question.ts'
 
@@ -22,11 +23,13 @@ interface Asked extends ProtectionWish {
   hasMoved: boolean
   /** It says that what a page tells of a programme is wrong. */
   isAboutAid?: boolean | undefined
+  /** An outsider's report is all his own words, which the village must not read. */
+  pengusul?: Pengusul | undefined
 }
 
 /** Who works on a request. `person` is null for somebody who was not found. */
 export function branchOf(
-  { kolom, benar, hasMoved, isAboutAid, ...wish }: Asked,
+  { kolom, benar, hasMoved, isAboutAid, pengusul, ...wish }: Asked,
   person: { isSealed: boolean; nama_lengkap: string | null } | null,
 ): Branch {
   if (kolom === 'pindah' || (kolom === 'alamat' && hasMoved)) return 'pindah_khusus'
@@ -35,7 +38,7 @@ export function branchOf(
   const isHidden = person === null || person.isSealed || hasWish(wish)
   // neighbours read nothing about somebody's money, or what they were flagged for
   if (!isFakta(kolom))
-    return !isHidden && !isAboutAid && (kolom === 'keluarga' || kolom === 'lainnya')
+    return !isHidden && !isAboutAid && pengusul !== 'lain' && (kolom === 'keluarga' || kolom === 'lainnya')
       ? 'laporan'
       : 'laporan_khusus'
   if (isHidden) return 'khusus'

@@ -6,6 +6,8 @@ import { say, sayCode } from '../../platform/lib/language.ts'
 import { kodeOf } from '../../platform/lib/uuid.ts'
 import { openIndividu } from '../../core/penduduk/open-individu.ts'
 import { formatTanggal } from '../../core/periode/calendar.ts'
+import { isSentByOutsider } from '../../core/perkara/citizen/outsider-tickets.ts'
+import { NEIGHBOURS } from '../../platform/db/protection.ts'
 import { findCatatan } from '../../core/perkara/catatan.ts'
 import type { Cell, Look, LookCase, Section } from '../../core/perkara/look.ts'
 import type { Perkara } from '../../core/perkara/perkara-store.ts'
@@ -27,7 +29,7 @@ function nameOf(kolom: KolomPerubahan): string {
 /** What is wrong, what is right and what shows it, beside what the register says and since when. */
 export const lookPerubahan: LookCase = async (act, perkara, wilayah) => {
   const { kolom } = perkara.rinci as Perubahan
-  const said = await openWish(act, perkara.perkara_id)
+  const said = await openForReader(act, perkara)
   const nilai = wordsOfKolom(kolom)?.map((text) => ({ value: text, text: sayCode(text) }))
   const holder = perkara.jalur.endsWith('_khusus') ? await findHolder(act, perkara, said.nik) : null
   const asked = await lookAsked(act, perkara, said, [
@@ -47,6 +49,13 @@ export const lookPerubahan: LookCase = async (act, perkara, wilayah) => {
     choices: { ...found.choices, ...(typed && { nilai: typed }) },
     values: perkara.jalur === 'pindah_khusus' ? suggestMove(act, perkara, said) : {},
   }
+}
+
+/** The village reads what an outsider asks to correct, but neither his number nor how he knows. */
+async function openForReader(act: Act, perkara: Perkara): Promise<OpenedWish> {
+  const said = await openWish(act, perkara.perkara_id)
+  if (!NEIGHBOURS.includes(act.actor.peran) || !(await isSentByOutsider(act, perkara))) return said
+  return { ...said, telepon: '', bukti: say('lihat_perubahan.hanya_verifikator') }
 }
 
 type Holder = Awaited<ReturnType<typeof findHolder>>

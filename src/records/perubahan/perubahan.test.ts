@@ -161,6 +161,21 @@ test('who is not found gets the same receipt: the Dinas Sosial chooses the perso
   assert.equal((await faktaOf(individu_id)).pekerjaan, 9)
 })
 
+test('the village reads what an outsider asks to correct, and none of his words', async () => {
+  await createCitizen(regency, 'Bu Tetangga')
+  const told = { pengusul: 'lain', bukti: 'Kata saya, Darso.' } as const
+  const look = (who: OfficerName, id: string) =>
+    act(regency, who, async (a) => {
+      const [perkara] = await readPerkara(a, perubahan, [id])
+      return JSON.stringify((perkara && (await lookPerubahan(a, perkara, loadWilayah()))) ?? null)
+    })
+  const fact = await ask('Bu Tetangga', { ...told, kolom: 'pekerjaan', benar: 'petani' })
+  assert.match(await look('rina', fact), /^(?!.*Darso).*petani/)
+  assert.match(await look('budi', fact), /Darso/)
+  const report = await ask('Bu Tetangga', { ...told, kolom: 'lainnya', benar: 'Saya Darso, tetangganya.' })
+  assert.equal(await look('rina', report), 'null')
+})
+
 test('a protected person’s request is not shown in the village', async () => {
   const { individu_id } = await createCitizen(regency, 'Bu Kartini')
   const sealed = { peristiwa_id: uuidFrom('segel'), individu_id, diminta_oleh: 'diri' }

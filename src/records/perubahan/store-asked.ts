@@ -1,3 +1,4 @@
+import { isSentByOutsider } from '../../core/perkara/citizen/outsider-tickets.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import { isSecret } from '../../core/form/protection-question.ts'
 import { readPhoneNumber } from '../../platform/lib/fields/phone-number.ts'
@@ -22,7 +23,11 @@ export async function storeAsked(
   await storeProtected(act, person, said, store)
   if (!isSecret(said)) return
   const { telepon = '', hasil } = await openWish(act, perkara.perkara_id)
-  if (perkara.rinci.kolom !== 'telepon' && readPhoneNumber(telepon) !== null) {
+  if (
+    perkara.rinci.kolom !== 'telepon' &&
+    readPhoneNumber(telepon) !== null &&
+    !(await isSentByOutsider(act, perkara))
+  ) {
     const source = { sumber: 'warga', tanggal_sumber: dateOf(act.now) }
     await changeIndividu(act, { ...source, individu_id: person.individu_id, fakta: { telepon } })
   }

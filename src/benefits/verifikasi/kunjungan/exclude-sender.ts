@@ -2,7 +2,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { recordAudit } from '../../../platform/audit/audit-store.ts'
 import { readPhoneNumber } from '../../../platform/lib/fields/phone-number.ts'
 import { findSmsNumber } from '../../../core/kabar/find-subscribers.ts'
-import { stopTargetOf } from '../../../core/kabar/sms-target.ts'
+import { dropForeignTarget } from '../../../core/kabar/sms-target.ts'
 import { changeIndividu } from '../../../core/penduduk/change-individu.ts'
 import { findFakta, findVersionsBulk } from '../../../core/penduduk/open-individu.ts'
 import { demoteFamilyTickets } from '../../../core/perkara/citizen/family-tickets.ts'
@@ -31,7 +31,7 @@ export async function excludeSender(
     const nomor = readPhoneNumber(telepon ?? '')
     return nomor !== null && numbers.includes(nomor) && nomor !== readPhoneNumber(visited.telepon ?? '')
   }
-  if (isSenders(await findSmsNumber(act, kode_kabkota, individu_id))) await stopTargetOf(act, person)
+  if (isSenders(await findSmsNumber(act, kode_kabkota, individu_id))) await dropForeignTarget(act, person)
   if (isSenders((await findFakta(act, individu_id)).telepon)) {
     const source = { sumber: 'kunjungan', tanggal_sumber: visited.tanggal }
     await changeIndividu(act, { ...source, individu_id, fakta: { telepon: null } })

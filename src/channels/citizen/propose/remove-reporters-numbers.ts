@@ -1,5 +1,5 @@
 import { sql } from 'kysely'
-import { findTargetsOf, stopOtherTarget } from '../../../core/kabar/sms-target.ts'
+import { dropForeignTarget, findTargetsOf } from '../../../core/kabar/sms-target.ts'
 import { changeIndividu } from '../../../core/penduduk/change-individu.ts'
 import { findVersionsBulk, lockIndividu } from '../../../core/penduduk/open-individu.ts'
 import { findPopulatedKabkota } from '../../../core/penduduk/populated-kabkota.ts'
@@ -64,7 +64,7 @@ async function removeNumbers(act: Act, kode_kabkota: string, cases: readonly Sen
     const isOnRecord = readPhoneNumber(versions.at(-1)?.telepon ?? '') === nomor
     if (isOnRecord && !(isNew && (await removeUnlessRecorded(act, sent.individu_id)))) continue
     if (sent.kanal === 'kertas' && (await findTargetsOf(act, nomor)).includes(sent.individu_id))
-      await stopOtherTarget(act, sent.individu_id, null)
+      await dropForeignTarget(act, { individu_id: sent.individu_id, kode_kabkota })
   }
 }
 
