@@ -3,33 +3,61 @@ import { formatAngka } from '../../platform/lib/words/format.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import { textOf } from '../../platform/lib/words/words.ts'
 import { findAnggaran } from '../../core/kepesertaan/anggaran.ts'
-import { tellHubungan } from '../../core/penduduk/keluarga/keluarga.ts'
-import { findFakta, findFaktaBulk, findFaktaRiwayat } from '../../core/penduduk/open-individu.ts'
+import type { IndividuFakta } from '../../core/penduduk/individu.ts'
+import { findFakta, findFaktaRiwayat } from '../../core/penduduk/open-individu.ts'
 import { findKematian } from '../../core/penduduk/kematian/record-kematian.ts'
 import { formatPeriode } from '../../core/periode/calendar.ts'
 import {
   FACT_NAMES,
   type FactName,
   findKeluarga,
-  findPeristiwa,
-  isSamePlace,
+  findSealings,
   isSealedSince,
   type Person,
   tellFact,
 } from '../individu/public.ts'
 import type { KolomLaporan } from './kolom.ts'
-import { withSuccessors } from '../../core/penduduk/with-successors.ts'
+import { formatUpdated, hasAuditEntry, MERGE_ENTRIES } from './read-audited.ts'
+import { findRelatives, listEventsSince, readFamilyChange } from './read-family.ts'
 import { isPaidSql } from '../../core/kepesertaan/denied-reports.ts'
 
 type Reader = (act: Act, person: Person, since: Date) => Promise<string[]>
 
+const OF_AID: readonly string[] = ['individu.record_kepesertaan', 'individu.record_kuasa', ...MERGE_ENTRIES]
+const RANKED = 'desil.record_desil'
+
 /** What was changed for a matter must be of that matter: a new telephone number mends no family. */
 const READERS: Readonly<Partial<Record<KolomLaporan, readonly Reader[]>>> = {
-  keluarga: [readFamily],
-  pembayaran: [readPayment, readFacts(['nama_lengkap', 'nik', 'tanggal_lahir', 'pekerjaan']), readAlive],
-  nik_dipakai: [readFacts(['nik'])],
-  ditandai: [readAlive, readKept, readPayment, readFacts(['nik', 'pekerjaan'])],
-  lainnya: [readFacts(FACT_NAMES), readFamily, readAlive, readProtected],
+  keluarga: [readFamilyChange, readRelatives, readFacts(['status_kawin'])],
+  pembayaran: [
+    readPayment,
+    readFacts(['nama_lengkap', 'nik', 'tanggal_lahir', 'pekerjaan']),
+    readAlive,
+    readKept,
+    readFamilyChange,
+    readRelatives,
+    readAudited(OF_AID),
+  ],
+  nik_dipakai: [readFacts(['nik']), readAudited(OF_AID)],
+  ditandai: [
+    readAlive,
+    readKept,
+    readPayment,
+    readFacts(['nik', 'pekerjaan']),
+    readFamilyChange,
+    readRelatives,
+    readAudited([...OF_AID, RANKED]),
+  ],
+  lainnya: [
+    readFacts(FACT_NAMES),
+    readFamilyChange,
+    readRelatives,
+    readSchoolAndHunian,
+    readAlive,
+    readProtected,
+    readUnsealed,
+    readAudited([...OF_AID, RANKED, 'individu.record_akomodasi']),
+  ],
 }
 
 /** What the register says now about each part of a matter that has changed since a moment. Empty: nothing has. */
@@ -41,7 +69,7 @@ export async function readChanges(
 ): Promise<string[]> {
   const lines: string[] = []
   for (const read of READERS[kolom] ?? []) lines.push(...(await read(act, person, since)))
-  return lines
+  return [...new Set(lines)]
 }
 
 /** Street, village, district and regency of a person, as they are stored. */
@@ -66,79 +94,78 @@ async function readProtected(act: Act, person: Person, since: Date): Promise<str
     : []
 }
 
+async function readUnsealed(act: Act, person: Person, since: Date): Promise<string[]> {
+  const last = (await findSealings(act, person)).get(person.individu_id)?.at(-1)
+  return last?.arah === 'biasa' && last.waktu >= since ? [formatUpdated()] : []
+}
+
 function readFacts(names: readonly FactName[]): Reader {
-  return async (act, { individu_id, kode_kabkota, kode_desa }, since) => {
-    // a version is stored there when the next one replaces it
-    const { rows } = await sql<{ versi: number | null }>`
-      select min(versi) as versi from individu_versi
-      where individu_id = ${individu_id} and kode_kabkota = ${kode_kabkota} and created_at >= ${since}`.execute(
-      act.tx,
-    )
-    const [now, ...older] = await findFaktaRiwayat(act, individu_id)
-    const before = older.find(({ versi }) => versi === rows[0]?.versi)
-    if (!now || !before) return []
-    const place = await namePlace(act, kode_desa)
-    return names
-      .filter((name) => tellFact(name, now, String) !== tellFact(name, before, String))
-      .map((name) => `${textOf('id', `kantor.nama_fakta.${name}`)}: ${tellFact(name, now, () => place)}`)
+  return async (act, person, since) => {
+    const place = await namePlace(act, person.kode_desa)
+    return (await findChangedFacts(act, person, since))
+      .filter(({ name }) => names.includes(name))
+      .map(
+        ({ name, now }) =>
+          `${textOf('id', `kantor.nama_fakta.${name}`)}: ${tellFact(name, now, () => place)}`,
+      )
   }
 }
 
-/** The members of today, if an event or a death was recorded for anybody who is or was in one family with the person. */
-async function readFamily(act: Act, person: Person, since: Date): Promise<string[]> {
-  const { records, kode_kabkota } = person
-  const { rows } = await sql<{
-    individu_id: string
-    keluarga_id: string
-    hubungan_keluarga: number | null
-    kode_kabkota: string
-    isMember: boolean
-  }>`
-    select b.individu_id, b.keluarga_id, b.hubungan_keluarga, b.kode_kabkota,
-      b.sampai is null and i.status_hidup = 'hidup' as "isMember"
-    from anggota_keluarga b
-    join individu i on i.individu_id = b.individu_id and i.kode_kabkota = b.kode_kabkota
-    where b.kode_kabkota = ${kode_kabkota} and (i.protection_level = 'biasa' or i.individu_id = ${person.individu_id})
-      and b.keluarga_id in (select keluarga_id from anggota_keluarga
-        where individu_id = any (${records}::uuid[]) and kode_kabkota = ${kode_kabkota})
-    order by b.hubungan_keluarga nulls last, i.tanggal_lahir, b.individu_id`.execute(act.tx)
-  const ids = [...records, ...rows.map((row) => row.individu_id)]
-  if (!(await hasFamilyEvent(act, { records: ids, kode_kabkota }, since))) return []
-  const keluarga_id = await findKeluarga(act, person)
-  const members = await withSuccessors(
-    act,
-    rows.filter((row) => row.isMember && row.keluarga_id === keluarga_id),
+async function findChangedFacts(
+  act: Act,
+  { individu_id, kode_kabkota }: Pick<Person, 'individu_id' | 'kode_kabkota'>,
+  since: Date,
+): Promise<{ name: FactName; now: IndividuFakta }[]> {
+  // a version is stored there when the next one replaces it
+  const { rows } = await sql<{ versi: number | null }>`
+    select min(versi) as versi from individu_versi
+    where individu_id = ${individu_id} and kode_kabkota = ${kode_kabkota} and created_at >= ${since}`.execute(
+    act.tx,
   )
-  const facts = await findFaktaBulk(
-    act,
-    members.map((row) => row.individu_id),
+  const first = rows[0]?.versi ?? null
+  if (first === null) return []
+  const [now, ...older] = await findFaktaRiwayat(act, individu_id)
+  const before = older.find(({ versi }) => versi === first)
+  if (!now || !before) return []
+  return FACT_NAMES.filter((name) => tellFact(name, now, String) !== tellFact(name, before, String)).map(
+    (name) => ({ name, now }),
   )
-  const named = members.map(({ individu_id, hubungan_keluarga: hubungan }) =>
-    [facts.get(individu_id)?.nama_lengkap, hubungan && `(${tellHubungan(hubungan)})`]
-      .filter(Boolean)
-      .join(' '),
-  )
-  return named.length > 0 ? [`Anggota keluarga: ${named.join(', ')}`] : []
 }
 
-async function hasFamilyEvent(
-  act: Act,
-  people: Pick<Person, 'records' | 'kode_kabkota'>,
-  since: Date,
-): Promise<boolean> {
-  const events = (await findPeristiwa(act, people)).filter((one) => one.waktu >= since && !one.dibatalkan)
-  const hasMoved = events.some(({ sebelum, sesudah }) =>
-    sesudah.some(
-      (now) => !sebelum.some((was) => was.individu_id === now.individu_id && isSamePlace(was, now)),
-    ),
-  )
-  if (hasMoved) return true
-  const { rows } = await sql`
-    select from kematian_keterangan k
-    join individu i on i.individu_id = k.individu_id and i.kode_kabkota = k.kode_kabkota
-    where k.individu_id = any (${people.records}::uuid[]) and k.kode_kabkota = ${people.kode_kabkota}
-      and k.waktu >= ${since} and k.arah = i.status_hidup limit 1`.execute(act.tx)
-  return rows.length > 0
+/** Somebody else in her family has other facts now. She learns no value: they are not hers. */
+async function readRelatives(act: Act, person: Person, since: Date): Promise<string[]> {
+  const { records, kode_kabkota } = person
+  const others = (await findRelatives(act, person))
+    .map((one) => one.individu_id)
+    .filter((id) => !records.includes(id))
+  for (const individu_id of others)
+    if (
+      (await findChangedFacts(act, { individu_id, kode_kabkota }, since)).some(
+        ({ name }) => name !== 'telepon',
+      )
+    )
+      return [textOf('id', 'kantor.lihat_perubahan.anggota_diperbarui')]
+  return []
+}
+
+/** A class at school is no fact that a page names, and a visit records the dwelling. */
+async function readSchoolAndHunian(act: Act, person: Person, since: Date): Promise<string[]> {
+  const { kode_kabkota } = person
+  const records = (await findRelatives(act, person)).map((one) => one.individu_id)
+  const events = await listEventsSince(act, { records, kode_kabkota }, since)
+  const { rows } = await sql`select from hunian
+    where keluarga_id = ${await findKeluarga(act, person)}::uuid and kode_kabkota = ${kode_kabkota}
+      and created_at > ${since} limit 1`.execute(act.tx)
+  return rows.length > 0 || events.some(({ jenis }) => jenis === 'sekolah') ? [formatUpdated()] : []
+}
+
+/** Aid and its rank are the family's, so an entry about any member counts. */
+function readAudited(kinds: readonly string[]): Reader {
+  return async (act, person, since) => {
+    const relatives = (await findRelatives(act, person)).map((one) => one.individu_id)
+    const people = { records: [...person.records, ...relatives], kode_kabkota: person.kode_kabkota }
+    return (await hasAuditEntry(act, people, kinds, since)) ? [formatUpdated()] : []
+  }
 }
 
 async function readAlive(act: Act, { individu_id, status_hidup }: Person, since: Date): Promise<string[]> {

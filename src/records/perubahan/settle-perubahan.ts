@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import { Type } from 'typebox'
 import type { Act } from '../../platform/audit/act.ts'
-import { requireOffered, tellFact } from '../individu/public.ts'
+import { type Person, requireOffered, tellFact } from '../individu/public.ts'
 import { tellPhone } from '../../core/kabar/follow-phone.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { changeIndividu } from '../../core/penduduk/change-individu.ts'
@@ -11,7 +11,8 @@ import { defineAct } from '../../core/perkara/act.ts'
 import { Kata } from '../../core/perkara/fields.ts'
 import type { Perkara } from '../../core/perkara/perkara-store.ts'
 import { openWish, type Perubahan, saveResult } from './details.ts'
-import { isFakta, isSmall, readNilai } from './kolom.ts'
+import { isFromButton } from './from-button.ts'
+import { isFakta, isSmall, type KolomLaporan, readNilai } from './kolom.ts'
 import { readAddress, readChanges } from './read-back.ts'
 import { perubahan } from './steps.ts'
 import { admitChosen, getSubject, WHO } from './subject.ts'
@@ -88,7 +89,7 @@ async function requireReadable(act: Act, one: Settled): Promise<void> {
   const person = await getSubject(act, one.perkara)
   const { kolom } = one.perkara.rinci
   if (!isFakta(kolom)) {
-    if ((await readChanges(act, kolom, person, one.perkara.created_at)).length === 0)
+    if ((await readAnswer(act, one.perkara, kolom, person)) === '')
       throw new Problem('perubahan.belum_berubah')
     return
   }
@@ -98,13 +99,18 @@ async function requireReadable(act: Act, one: Settled): Promise<void> {
     throw new Problem('masukan.tidak_sah', {}, undefined, { nilai: 'galat.pattern' })
 }
 
+/** What has changed in the matter since it was asked. The button under goods reports a missing payment as "something else". */
+async function readAnswer(act: Act, perkara: Perkara, kolom: KolomLaporan, person: Person): Promise<string> {
+  const isAboutGoods = kolom === 'lainnya' && isFromButton(await openWish(act, perkara.perkara_id))
+  return (await readChanges(act, isAboutGoods ? 'pembayaran' : kolom, person, perkara.created_at)).join('; ')
+}
+
 /** Writes the new value as a new version of the person's facts. What the person then reads comes from the register. */
 async function change(act: Act, one: Settled): Promise<void> {
   const { perkara, input } = one
   const { kolom } = perkara.rinci
   const person = await getSubject(act, perkara)
-  if (!isFakta(kolom))
-    return saveResult(act, perkara, (await readChanges(act, kolom, person, perkara.created_at)).join('; '))
+  if (!isFakta(kolom)) return saveResult(act, perkara, await readAnswer(act, perkara, kolom, person))
   const { benar, bukti } = await openWish(act, perkara.perkara_id)
   const { nilai = benar, menurut = 'warga' } = input
   const fakta = readNilai(kolom, nilai, dateOf(act.now))
