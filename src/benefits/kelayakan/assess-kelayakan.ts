@@ -20,6 +20,7 @@ import {
   whyRefusalWaits,
 } from '../verifikasi/public.ts'
 import { closeKelayakan, reopenKelayakan } from './end-kelayakan.ts'
+import { requirePhoneForCalls } from '../../core/perkara/known-phone.ts'
 import { findPlaces } from './find-places.ts'
 import { kelayakan } from './steps.ts'
 
@@ -34,7 +35,10 @@ export const verifyKelayakan = defineAct(kelayakan, 'verifyKelayakan', {
     bukti: Kata,
     ...MEETING,
   },
-  check: (act, { input }) => requirePast(act, input.kunjungan),
+  async check(act, { perkara, input }) {
+    requirePast(act, input.kunjungan)
+    await requirePhoneForCalls(act, perkara, input.kunjungan)
+  },
   async write(act, cases) {
     await insertVerifikasi(
       act,

@@ -13,9 +13,16 @@ import type { JsonObject } from '../../platform/lib/codes/jcs.ts'
 import { readPhoneNumber } from '../../platform/lib/fields/phone-number.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { listDesks } from './find-desk.ts'
-import { PERTOLONGAN_JOB, endsInWriting, findSender, REPLY_JOB, type Reply } from './pertolongan.ts'
+import {
+  ANSWER_OUTCOMES,
+  PERTOLONGAN_JOB,
+  endsInWriting,
+  findSender,
+  REPLY_JOB,
+  type Reply,
+} from './pertolongan.ts'
 import { listPertolongan, type Pertolongan, sealContent, saveContent } from './pertolongan-store.ts'
-import { findReach } from './find-reach.ts'
+import { findReach, hasNumberToCall } from './find-reach.ts'
 import { lookThread } from './look-thread.ts'
 import { urgentDueOf } from './open-pertolongan.ts'
 import { say } from '../../platform/lib/language.ts'
@@ -32,19 +39,14 @@ export const answerPertolongan = defineOfficeAct('pertolongan', 'answerPertolong
   about: lookThread,
   fields: {
     pertolongan_id: Uuid,
-    hasil_pertolongan: Type.Enum([
-      'terhubung',
-      'dikunjungi',
-      'dirujuk',
-      'bukan_bahaya',
-      'tidak_terhubung',
-      'ditutup',
-    ]),
+    hasil_pertolongan: Type.Enum([...ANSWER_OUTCOMES]),
     catatan: Kata,
   },
   async run(act, { peristiwa_id, pertolongan_id, hasil_pertolongan: hasil, catatan }) {
     const open = await lockOpen(act, pertolongan_id, peristiwa_id)
     if (!open) return
+    if (hasil === 'terhubung' && !(await hasNumberToCall(act, open.content)))
+      throw new Problem('masukan.tidak_sah', {}, undefined, { hasil_pertolongan: 'galat.pesan_tanpa_nomor' })
     if (hasil === 'ditutup' && (await needsAnotherTry(act, open))) throw new Problem('pertolongan.coba_lagi')
     const isi_enc = sealNote(act, open, { peristiwa_id, hasil, catatan })
     const ending =

@@ -1,6 +1,10 @@
+import { sql } from 'kysely'
 import { findSilence, findSilencedHashes } from '../../core/kabar/silence.ts'
 import { takesNoCalls } from '../../core/penduduk/akomodasi/akomodasi.ts'
+import { hasPhoneForCase, mentionsPhone } from '../../core/perkara/known-phone.ts'
+import type { PerkaraRow } from '../../core/perkara/perkara-store.ts'
 import type { Act } from '../../platform/audit/act.ts'
+import { inRegency } from '../../platform/db/citus.ts'
 import { type Content, dangersOf, findNewest, findSender, mayCallAnyway, needsOf } from './pertolongan.ts'
 
 /** How an officer may reach the sender of a request. */
@@ -32,4 +36,16 @@ export async function findReach(act: Act, content: Content): Promise<Reach> {
     mayCall: Boolean(telepon) && (!(isSilenced || isUnasked || isWritten) || mayCallAnyway(content)),
     replyTo: mayWrite ? (sender ?? (isWritten && !isSilenced ? address : null)) : null,
   }
+}
+
+/** Was there a number to call: the sender's, one in her words, or one of the case that her form became? A recording may say one. */
+export async function hasNumberToCall(act: Act, content: Content): Promise<boolean> {
+  if (content.pesan.some(({ telepon, rekaman, kata }) => telepon || rekaman || mentionsPhone(kata)))
+    return true
+  const perkara_id = findNewest(content, 'perkara_id')
+  if (perkara_id === undefined) return false
+  const { rows } = await sql<Pick<PerkaraRow, 'perkara_id' | 'jenis' | 'individu_id' | 'kode_kabkota'>>`
+    select perkara_id, jenis, individu_id, kode_kabkota from perkara
+    where perkara_id = ${perkara_id} and ${inRegency(act.tx)}`.execute(act.tx)
+  return rows[0] !== undefined && hasPhoneForCase(act, rows[0])
 }

@@ -1,15 +1,16 @@
 import { sql } from 'kysely'
 import { formatTicks } from '../../core/penduduk/akomodasi/instructions.ts'
-import type { About, Cell, Link, Section } from '../../core/perkara/look.ts'
+import type { About, Cell, Choice, Link, Section } from '../../core/perkara/look.ts'
 import { isUuidText } from '../../core/perkara/read-input.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import { bahasaShown, say } from '../../platform/lib/language.ts'
 import { formatPukul } from '../../platform/lib/words/format.ts'
 import { wordsIn } from '../../platform/lib/words/words.ts'
-import { findReach, type Reach } from './find-reach.ts'
+import { findReach, hasNumberToCall, type Reach } from './find-reach.ts'
 import { describeReply, hrefOf, recordReading, titleOf } from './look-pertolongan.ts'
 import { lookSender } from './look-sender.ts'
 import {
+  ANSWER_OUTCOMES,
   type Content,
   dangersOf,
   findNewest,
@@ -73,12 +74,23 @@ export async function lookThread(
       .filter((one) => one !== tindakan)
       .map((one) => ({ href: hrefOf(one, id), text: say(one) })),
     presets: tindakan === 'replyPertolongan' ? listReady(id) : [],
+    ...(tindakan === 'answerPertolongan' && {
+      choices: { hasil_pertolongan: await listOutcomes(act, content) },
+    }),
     values: {
       ...sender.values,
       kata_warga: words,
       balasan: ready ? wordsIn(findNewest(content, 'bahasa') ?? 'id').sms[ready] : '',
     },
   }
+}
+
+async function listOutcomes(act: Act, content: Content): Promise<Choice[]> {
+  const hasNumber = await hasNumberToCall(act, content)
+  return ANSWER_OUTCOMES.filter((value) => hasNumber || value !== 'terhubung').map((value) => ({
+    value,
+    text: say(`hasil_pertolongan.${value}`),
+  }))
 }
 
 function listReady(id: string): Link[] {

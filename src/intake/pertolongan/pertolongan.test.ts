@@ -3,6 +3,7 @@ import { randomUUID } from 'node:crypto'
 import { after, beforeEach, test } from 'node:test'
 import { sql } from 'kysely'
 import { assertGuard, DENIED, direct, policyPart } from '../../../test/guards/guard.ts'
+import { createCase, sendOffice } from '../../../test/support/cases.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
 import { createOfficeClient } from '../../../test/support/office-client.ts'
 import {
@@ -22,6 +23,7 @@ import {
 } from '../../../test/support/regency.ts'
 import { enterFamily, HUSBAND, MOTHER } from '../../../test/support/twin/people.ts'
 import { recordPhone } from '../../../test/support/citizen/way-in.ts'
+import { correctIndividu } from '../../records/individu/correct-individu.ts'
 import { eraseIndividu } from '../../records/individu/erasure/erase-individu.ts'
 import { canCallBack, MOST_CALL_BACKS, openPertolongan } from './open-pertolongan.ts'
 import { listPertolongan } from './pertolongan-store.ts'
@@ -150,6 +152,39 @@ test('danger from a regency without officers goes to the ministry, which passes 
   await watch()
   assert.match(await pageOf('budi'), /sesak napas/, 'its only officer has left')
   await owner.query('delete from penugasan where petugas_id = $1', [petugas_id])
+})
+
+test('"spoke by telephone" is offered and saved only if the request gave a number', async () => {
+  const { perkara_id, warga } = await createCase(regency, 'Bu Tanpa HP')
+  const call = async (kata: string, asked = {}) => {
+    const pertolongan_id = await askForHelp(regency, kata, {
+      kanal: 'web',
+      telepon: null,
+      bahaya: ['hunger'],
+      ...asked,
+    })
+    const page = await pageOf(
+      'budi',
+      `/petugas/pertolongan/answerPertolongan?pertolongan_id=${pertolongan_id}`,
+    )
+    const answer = await take('budi', 'answerPertolongan', { pertolongan_id, hasil_pertolongan: 'terhubung' })
+    return [page.includes('value="terhubung"'), answer.statusCode]
+  }
+  assert.deepEqual(await call('belum makan sejak 2026-11-08, NIK 3201015708610001'), [false, 422])
+  assert.deepEqual(await call('belum makan, hubungi tetangga 0812-0000-4444'), [true, 200])
+  assert.deepEqual(await call('tidak ada beras', { perkara_id }), [false, 422])
+  const phone = {
+    individu_id: warga.individu_id,
+    telepon: '081200005555',
+    mulai: '2026-11-10',
+    menurut: 'warga',
+  }
+  await sendOffice(regency, 'budi', correctIndividu, {
+    ...phone,
+    peristiwa_id: randomUUID(),
+    bukti: 'Kata anaknya.',
+  })
+  assert.deepEqual(await call('beras habis', { perkara_id }), [true, 200])
 })
 
 test('an unanswered call leaves the request open, and it is not closed before two tries', async () => {

@@ -88,20 +88,21 @@ export interface Filing {
   input: object
 }
 
+/** What an officer can record of an attempt to answer. `terhubung` is a call. */
+export const ANSWER_OUTCOMES = [
+  'terhubung',
+  'dikunjungi',
+  'dirujuk',
+  'bukan_bahaya',
+  'tidak_terhubung',
+  'ditutup',
+] as const
+
 /** What an officer did about a request. */
 interface Note {
   peristiwa_id: string
   waktu: string
-  hasil:
-    | 'terhubung'
-    | 'dikunjungi'
-    | 'dirujuk'
-    | 'bukan_bahaya'
-    | 'tidak_terhubung'
-    | 'ditutup'
-    | 'diteruskan'
-    | 'diangkat'
-    | 'boleh_dihubungi'
+  hasil: (typeof ANSWER_OUTCOMES)[number] | 'diteruskan' | 'diangkat' | 'boleh_dihubungi'
   catatan: string
 }
 

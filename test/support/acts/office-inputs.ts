@@ -389,7 +389,7 @@ export const OFFICE_INPUTS: Readonly<Record<string, Prepare>> = {
     await act(at.regency, 'sistem', (a) =>
       insertRows(a.tx, 'panggilan_balik', [{ perkara_id, sebab: ['cepat'], ...BOGOR }]),
     )
-    return { perkara_id }
+    return { perkara_id, cara: 'kunjungan' }
   },
   givePin: async ({ regency, periode }) => ({
     tiket: (await createCase(regency, `Lupa PIN ${periode}`)).tiket,

@@ -33,7 +33,11 @@ const post = (url: string, payload: object) =>
   app.inject({ method: 'POST', url, payload, headers: { authorization: `Bearer ${token}` } })
 const ningsih = await createPendampingForTest(regency, 'Bu Ningsih')
 const { berkas } = regency.setara
-const satu = await dampingi(regency, berkas, ningsih, dampinganOf('Bu Sariyem'))
+const withPhone = (nama: string, telepon: string) => ({
+  ...dampinganOf(nama),
+  klien: { ...dampinganOf(nama).klien, telepon },
+})
+const satu = await dampingi(regency, berkas, ningsih, withPhone('Bu Sariyem', '6281200002222'))
 const dua = await dampingi(regency, berkas, ningsih, dampinganOf('Pak Made'))
 const undian = { kode_kabkota: '3201', hari: '2026-11-10', benih: 'x' }
 await act(regency, 'sistem', (a) => commitPanggilan(a, undian))
@@ -89,8 +93,19 @@ test('a client who was not reached is called again; an incomplete form keeps the
   assert.equal((await ask('budi', 'POST', url(satu), nobody)).statusCode, 404, 'what was said stands')
 })
 
+test('no call is saved for a client without a telephone, by the page or the API', async () => {
+  assert.doesNotMatch((await ask('budi', 'GET', url(dua))).body, /value="telepon"/)
+  for (const hasil of ['sesuai', 'tidak_terhubung']) {
+    const said = { cara: 'telepon', hasil }
+    assert.equal((await ask('budi', 'POST', url(dua), said)).statusCode, 422)
+    const sent = { ...said, perkara_id: dua.perkara_id, peristiwa_id: uuidFrom('tanpa nomor', hasil) }
+    assert.equal((await post('/api/v1/panggilan/recordPanggilan', sent)).statusCode, 422)
+  }
+  assert.equal(await waiting(), 1)
+})
+
 test('a contradiction stays on the list for follow-up, and the client can withdraw the consent there', async () => {
-  await ask('budi', 'POST', url(dua), { cara: 'telepon', hasil: 'tidak_sesuai' })
+  await ask('budi', 'POST', url(dua), { cara: 'kunjungan', hasil: 'tidak_sesuai' })
   assert.match((await ask('budi', 'GET', PANGGILAN)).body, /perlu tindak lanjut \(1\)/)
   assert.match(
     (await ask('budi', 'GET', url(dua))).body,
@@ -151,7 +166,10 @@ test('nobody is told to telephone a client who signs or only writes, and a progr
 })
 
 test('a client with another need may be telephoned, and the verifier reads it first', async () => {
-  const client = await dampingi(regency, berkas, ningsih, dampinganOf('Pak Netra', { needs: ['dibacakan'] }))
+  const client = await dampingi(regency, berkas, ningsih, {
+    ...withPhone('Pak Netra', '6281200003333'),
+    needs: ['dibacakan'],
+  })
   const drawn = { perkara_id: client.perkara_id, sebab: ['undian'], kode_kabkota: '3201' }
   await act(regency, 'sistem', (a) => insertRows(a.tx, 'panggilan_balik', [drawn]))
   assert.match(

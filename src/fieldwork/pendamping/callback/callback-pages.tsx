@@ -10,7 +10,7 @@ import { formatTanggalOf } from '../../../platform/lib/words/format.ts'
 import { Page, type PageContext } from '../../../platform/web/page.tsx'
 import { WAY_WORDS, RESULT_WORDS, CAUSE_WORDS } from './callback-words.ts'
 import { takesNoCalls } from '../../../core/penduduk/akomodasi/akomodasi.ts'
-import { CALL_RESULTS, type ReadableCall, waysOf } from './callback-store.ts'
+import { CALL_RESULTS, type OpenedCall, type ReadableCall, waysOf } from './callback-store.ts'
 
 export const PANGGILAN = '/petugas/panggilan'
 
@@ -110,7 +110,7 @@ export interface PanggilanIsian {
 /** One call-back: whom to contact, what to ask, and the form for the answer. */
 export function PanggilanPage(
   props: Props & {
-    panggilan: ReadableCall
+    panggilan: OpenedCall
     klien: Klien
     isian?: PanggilanIsian | undefined
     hasError?: boolean
@@ -170,7 +170,7 @@ function ResultForm({
   isian,
   hasError,
 }: {
-  panggilan: ReadableCall
+  panggilan: OpenedCall
   isian?: PanggilanIsian | undefined
   hasError?: boolean
 }) {

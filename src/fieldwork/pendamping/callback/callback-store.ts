@@ -6,6 +6,7 @@ import { Problem } from '../../../platform/lib/problem.ts'
 import { readNeeds } from '../../../core/form/need-question.ts'
 import { type Akomodasi, takesNoCalls } from '../../../core/penduduk/akomodasi/akomodasi.ts'
 import { findNeeds } from '../../../core/penduduk/akomodasi/akomodasi-store.ts'
+import { findFaktaBulk } from '../../../core/penduduk/open-individu.ts'
 import { defineOfficeAct } from '../../../core/perkara/act.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
 import { tugasFor } from '../../../core/perkara/options.ts'
@@ -64,13 +65,22 @@ export async function listContradicted(act: Act): Promise<ReadableCall[]> {
   return withNeeds(act, rows)
 }
 
+export interface OpenedCall extends ReadableCall {
+  /** Her record has a number, or her companion's form gave one. */
+  hasPhone: boolean
+}
+
 /** One call-back, open or finished. Problems: sesi.peran_salah, panggilan.tidak_ada. */
-export async function getPanggilan(act: Act, perkara_id: string): Promise<ReadableCall> {
+export async function getPanggilan(act: Act, perkara_id: string): Promise<OpenedCall> {
   requireCaller(act)
-  const { rows } = await sql<Row>`select ${COLUMNS} where b.perkara_id = ${perkara_id}`.execute(act.tx)
+  const { rows } = await sql<Row & { hasPhone: boolean }>`
+    select p.telepon_bi is not null as "hasPhone", ${COLUMNS} where b.perkara_id = ${perkara_id}`.execute(
+    act.tx,
+  )
   const [panggilan] = await withNeeds(act, rows)
   if (!panggilan) throw new Problem('panggilan.tidak_ada')
-  return panggilan
+  const fakta = (await findFaktaBulk(act, [panggilan.individu_id])).get(panggilan.individu_id)
+  return { ...panggilan, hasPhone: Boolean(fakta?.telepon || rows[0]?.hasPhone) }
 }
 
 /** Who consented in sign language counts as a signer, until an officer has heard their needs from them. */
@@ -101,8 +111,8 @@ export const CALL_RESULTS = ['sesuai', 'tidak_sesuai', 'tidak_terhubung'] as con
 export const CALL_WAYS = ['telepon', 'kunjungan', 'tertulis', 'video'] as const
 
 /** The ways in which this client can answer for themselves. */
-export function waysOf({ akomodasi }: Pick<ReadableCall, 'akomodasi'>): (typeof CALL_WAYS)[number][] {
-  return CALL_WAYS.filter((cara) => cara !== 'telepon' || !takesNoCalls(akomodasi))
+export function waysOf({ akomodasi, hasPhone }: OpenedCall): (typeof CALL_WAYS)[number][] {
+  return CALL_WAYS.filter((cara) => cara !== 'telepon' || (hasPhone && !takesNoCalls(akomodasi)))
 }
 
 const declared = defineOfficeAct('panggilan', 'recordPanggilan', {
@@ -112,6 +122,8 @@ const declared = defineOfficeAct('panggilan', 'recordPanggilan', {
   async run(act, { perkara_id, cara, hasil }) {
     const panggilan = await getPanggilan(act, perkara_id)
     const { individu_id: subject_id, kode_desa } = panggilan
+    if (cara === 'telepon' && !panggilan.hasPhone)
+      throw new Problem('masukan.tidak_sah', {}, undefined, { cara: 'galat.tanpa_nomor' })
     const isHeld = hasil !== 'tidak_terhubung' && !waysOf(panggilan).includes(cara)
     if (isHeld && !act.mayWait)
       throw new Problem('masukan.tidak_sah', {}, undefined, { cara: 'galat.tanpa_telepon' })
@@ -138,7 +150,7 @@ const declared = defineOfficeAct('panggilan', 'recordPanggilan', {
  * Records the client's answer, or that the client was not reached; then another call is due. The case itself does not
  * change: an officer follows up a contradiction. An answer by telephone for a client who takes no voice calls may be
  * somebody else's: a program's is kept beside the call-back, which stays open. Problems: panggilan.tidak_ada;
- * masukan.tidak_sah for such an answer from a page.
+ * masukan.tidak_sah for such an answer from a page, and for any call to somebody without a number.
  */
 export const recordPanggilan: typeof declared = {
   ...declared,

@@ -121,7 +121,7 @@ test("a verifikator records the client's answer, once; the village operator can'
   const [first] = list
   assert.ok(first && first.sebab.length > 0)
   const { perkara_id } = first
-  const said = { peristiwa_id: uuidFrom(perkara_id), perkara_id, cara: 'telepon', hasil: 'sesuai' } as const
+  const said = { peristiwa_id: uuidFrom(perkara_id), perkara_id, cara: 'kunjungan', hasil: 'sesuai' } as const
   const send = (nama: 'rina' | 'budi' | 'sri') => sendOffice(regency, nama, recordPanggilan, said)
   await assert.rejects(send('rina'), { code: 'perkara.peran_lain' })
   await send('budi')
