@@ -1,13 +1,16 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
+import { isInInbox } from '../support/acts/offered.ts'
 import { WORK_ITEMS } from '../support/acts/work-items.ts'
 import { clientOf, createOfficeApp, doorsOf } from '../support/office-client.ts'
+import { useLink } from '../support/accounts.ts'
+import { invitePetugas } from '../../src/core/petugas/petugas-command.ts'
 import { OFFICE_INPUTS } from '../support/acts/office-inputs.ts'
 import { playerOf, isOfficer, OFFICERS } from '../support/acts/walk.ts'
 import { WORK } from '../../src/main/assembly/features.ts'
 import { actor, act, runWithout, createRegency } from '../support/regency.ts'
 import { askForHelp } from '../support/citizen/pertolongan.ts'
-import { createCase, sendOffice } from '../support/cases.ts'
+import { createCase, paraf, sendOffice, step, verify } from '../support/cases.ts'
 import { findWorkingDue } from '../../src/core/periode/holidays.ts'
 import { addPeriode } from '../../src/core/periode/wib.ts'
 import { createTestDatabase } from '../support/database.ts'
@@ -16,6 +19,7 @@ import { tellKematian } from '../../src/records/padan/kematian/settle-kematian.t
 import { readMenuCount, readTaskRows } from '../support/pages/inbox.ts'
 import { recordAbsence } from '../../src/administration/kantor/record-absence.ts'
 import { uuidFrom } from '../../src/platform/lib/uuid.ts'
+import type { Actor } from '../../src/platform/db/transaction.ts'
 import type { Work } from '../../src/core/work/work.ts'
 import { readWork } from '../../src/core/work/read-work.ts'
 import { recordLayanan, WHOLE_NATION } from '../../src/platform/db/installation/layanan.ts'
@@ -89,6 +93,59 @@ test('an officer whose request is refused finds that on the home page', async ()
   assert.match((await ask('ratna', 'GET', link?.href ?? '')).body, /Angkanya keliru/)
 })
 
+const DEPUTY = actor('yanto', 'kepala_opd')
+
+test('a case waits for no head whose account is unconfirmed', async () => {
+  const { perkara_id } = await createCase(regency, 'Bu Onah', 'usul_tidak_layak', 'langsung')
+  assert.equal(await isInInbox(regency, { ...DEPUTY, isUnconfirmed: true }, perkara_id), false)
+  assert.equal(await isInInbox(regency, DEPUTY, perkara_id), true)
+})
+
+test('a take-back waits for no head who has checked the case in another role', async () => {
+  const { perkara_id } = await createCase(regency, 'Bu Imas', 'terverifikasi_lapangan', 'langsung')
+  await verify(regency, perkara_id, 'layak', actor('yanto', 'verifikator'))
+  await paraf(regency, perkara_id, 'budi', 'mergeUsulan', 'duplikat')
+  await step(regency, perkara_id, 'hendra', 'mergeUsulan', 'duplikat')
+  const back = (who: Parameters<typeof ask>[0]) =>
+    ask(who, 'POST', `/api/v1/perkara/${perkara_id}/takeBackStep`, {
+      peristiwa_id: uuidFrom(perkara_id, who),
+      ke: 'layak',
+      sebab_ditarik: 'Salah klik.',
+    })
+  assert.equal((await back('budi')).statusCode, 200)
+  assert.equal(await isInInbox(regency, DEPUTY, perkara_id), false)
+  assert.equal((await back('yanto.kepala_opd')).json().code, 'perkara.orang_sama')
+  assert.equal(await isInInbox(regency, 'hendra', perkara_id), true)
+  assert.equal((await back('hendra')).statusCode, 200)
+})
+
+test('a head does not confirm his own appointment, and refuses it if there is no other head', async () => {
+  await runWithout(regency)
+  await useLink(regency, app, await invitePetugas(regency.setara, regency.petugas.yanto))
+  const sent = { peristiwa_id: uuidFrom('admin'), admin_id: regency.petugas.yanto, dasar: 'SK 3/2026' }
+  assert.equal((await ask('budi', 'POST', '/api/v1/admin/appointAdmin', sent)).statusCode, 200)
+  assert.equal(await isInInbox(regency, DEPUTY, sent.peristiwa_id), false)
+  assert.equal(await isInInbox(regency, 'hendra', sent.peristiwa_id), true)
+  const endHead = (sampai: string | null) =>
+    testDb.owner.query('update penugasan set sampai = $1 where petugas_id = $2', [
+      sampai,
+      regency.petugas.hendra,
+    ])
+  await endHead('2026-11-01')
+  assert.equal(await isInInbox(regency, DEPUTY, sent.peristiwa_id), true)
+  const refusal = {
+    peristiwa_id: uuidFrom('bukan admin'),
+    usul_id: sent.peristiwa_id,
+    sebab_penolakan: 'Tentang saya.',
+  }
+  assert.equal(
+    (await ask('yanto.kepala_opd', 'POST', '/api/v1/usul_tindakan/refuseUsul', refusal)).statusCode,
+    200,
+  )
+  await endHead(null)
+  await runWithout(regency, [])
+})
+
 test('every source has a title, and a deadline with an entry in work-items.ts or a reason for none', () => {
   assert.deepEqual(
     WORK.filter(({ name }) => !findWords(`tugas.${name}`)),
@@ -105,13 +162,13 @@ test('every source has a title, and a deadline with an entry in work-items.ts or
 /** The first officer for whom something of this source waits, with the item that is due first. */
 async function findOwner(
   work: Work,
-): Promise<{ who: Parameters<typeof ask>[0]; due: Date; newest: unknown }> {
+): Promise<{ who: Parameters<typeof ask>[0]; owner: Actor; due: Date; newest: unknown }> {
   for (const peran of work.owners.filter(isOfficer))
     for (const who of [...OFFICERS[peran], secondOf(peran, peran)]) {
       const [open] = await act(regency, actor(who, peran), (own) => readWork(own, [work], 'owner'))
       if (!open) continue
       const due = open.items[0]?.due ?? assert.fail('no deadline')
-      return { who: `${who}.${peran}`, due, newest: open.items.at(-1)?.due }
+      return { who: `${who}.${peran}`, owner: actor(who, peran), due, newest: open.items.at(-1)?.due }
     }
   return assert.fail('it waits for nobody')
 }
@@ -144,7 +201,13 @@ for (const [n, [name, make]] of Object.entries(WORK_ITEMS).entries())
     const afterDaysOff = count && (await closeOffice(periode, count))
     await make({ regency, periode, hari: `${periode}-10` }, ask)
     if (work.tanpa) await runWithout(regency)
-    const { who, due, newest } = await findOwner(work)
+    const { who, owner, due, newest } = await findOwner(work)
+    if (work.cost.kind === 'persetujuan' || name === 'pengakuan') {
+      const open = await act(regency, { ...owner, isUnconfirmed: true }, (own) =>
+        readWork(own, [work], 'owner'),
+      )
+      assert.deepEqual(open, [], 'an unconfirmed account approves nothing')
+    }
     if (afterDaysOff) assert.deepEqual(newest, afterDaysOff, 'the office’s days off do not count')
     const now = await act(regency, 'sistem', async (own) => own.now)
     await testDb.setJam(new Date(Math.max(now.getTime(), due.getTime() + DAY_MS)).toISOString())

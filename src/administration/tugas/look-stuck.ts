@@ -17,7 +17,7 @@ import { isLate } from '../../core/work/read-work.ts'
 export async function listLateCases(act: Act, deps: Declared): Promise<LateRow[]> {
   const acts = deps.acts.filter((one): one is CaseAct => 'kind' in one)
   const isOwn = ({ petugas_id, peran }: Officer): boolean =>
-    petugas_id === act.actor.petugas_id && peran === act.actor.peran
+    petugas_id === act.actor.petugas_id && peran === act.actor.peran && !act.actor.isUnconfirmed
   const stuck = (await findStuck(act, acts)).filter(
     ({ missing, awaited }) => missing.length > 0 || (awaited.length > 0 && !awaited.some(isOwn)),
   )

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { after, test } from 'node:test'
+import { isInInbox } from '../../../test/support/acts/offered.ts'
 import { sql } from 'kysely'
 import { termsOf } from '../../../test/support/aid/anggaran.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
@@ -352,7 +353,11 @@ test("a regency's names come from a file and from BNBA, and no author confirms t
   )
   await take(['hendra'], 'addPenerima', LANSIA, { calon_dipilih: [wati.individu_id] })
   await take(['hendra'], 'freezeKeputusan', LANSIA)
-  await refuse(/anggaran.penyusun/, ['hendra', 'budi'], 'recordKeputusan', LANSIA, await paperOf(LANSIA))
+  const paper = { ...(await paperOf(LANSIA)), peristiwa_id: randomUUID() }
+  await refuse(/anggaran.penyusun/, ['hendra', 'budi'], 'recordKeputusan', LANSIA, paper)
+  assert.equal(await isInInbox(regency, 'budi', paper.peristiwa_id), false)
+  assert.equal(await isInInbox(regency, 'sri', paper.peristiwa_id), true)
+  assert.match(await read('budi', 'usul_tindakan'), /petugas lain yang menyetujuinya/)
   await take(['hendra', 'sri'], 'recordKeputusan', LANSIA, await paperOf(LANSIA))
   assert.equal(await countWork('hendra', 'penerima_dilindungi'), 0)
   assert.match(await read('budi', `program/${LANSIA}/penerima`), /…5678/)

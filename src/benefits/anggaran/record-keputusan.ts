@@ -3,7 +3,7 @@ import { Type } from 'typebox'
 import type { Act } from '../../platform/audit/act.ts'
 import { SCOPE, withScope } from '../../platform/db/scopes.ts'
 import { Problem } from '../../platform/lib/problem.ts'
-import { type Keputusan, recordSigned, signKeputusan } from '../../core/kepesertaan/keputusan.ts'
+import { getDecrees, type Keputusan, recordSigned, signKeputusan } from '../../core/kepesertaan/keputusan.ts'
 import { tellDecree } from '../pembayaran/public.ts'
 import { todayOf } from '../../core/periode/local-day.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
@@ -12,7 +12,7 @@ import { DOKUMEN } from '../../core/perkara/recorded/pencatatan.ts'
 import { bookRounds } from './book-rounds.ts'
 import { checkOpenRounds, getCommitted } from './check-ruling.ts'
 import { aboutAnggaran } from './look-anggaran.ts'
-import { BY_TWO, lockState, refuse, type State } from './own-anggaran.ts'
+import { BY_TWO, findServed, lockState, refuse, type State } from './own-anggaran.ts'
 import { noteStale } from '../../platform/db/stale/note-stale.ts'
 
 interface Paper {
@@ -44,11 +44,15 @@ export const recordKeputusan = defineOfficeAct('anggaran', 'recordKeputusan', {
   async check(act, input) {
     await getMatching(act, await lockState(act, input.anggaran_id), input)
   },
+  async barsSecond(act, { anggaran_id }) {
+    const anggaran = await findServed(act, anggaran_id)
+    const frozen = anggaran && (await getDecrees(act, anggaran)).frozen
+    return frozen ? isAuthorOf(act, frozen) : false
+  },
   async run(act, input, first) {
     const state = await lockState(act, input.anggaran_id, 'second')
     const frozen = await getMatching(act, state, input)
-    const authors = [frozen.penyusun_id, ...frozen.names.map((one) => one.petugas_id)]
-    if (authors.includes(act.actor.petugas_id ?? '')) throw new Problem('anggaran.penyusun')
+    if (isAuthorOf(act, frozen)) throw new Problem('anggaran.penyusun')
     const paper = {
       nomor: input.nomor_sk,
       tanggal: input.tanggal_sk,
@@ -58,6 +62,10 @@ export const recordKeputusan = defineOfficeAct('anggaran', 'recordKeputusan', {
     await bookRounds(act, await confirmFrozen(act, state, { ...frozen, ...paper, ...by }))
   },
 })
+
+function isAuthorOf({ actor }: Act, { penyusun_id, names }: Keputusan): boolean {
+  return penyusun_id === actor.petugas_id || names.some((one) => one.petugas_id === actor.petugas_id)
+}
 
 async function getMatching(act: Act, state: State, paper: Paper): Promise<Keputusan> {
   const { anggaran, frozen, signed } = state

@@ -10,6 +10,7 @@ import { Catatan } from '../../core/perkara/fields.ts'
 import { NATIONAL_PROGRAMS } from '../../core/aturan/daerah.ts'
 import { insertVerifikasi, Refusal, requireOutsideReport, whyRefusalWaits } from '../verifikasi/public.ts'
 import { isAnswerTimeOver, type Kelayakan } from './details.ts'
+import { awaitsPersonSql } from './record-told.ts'
 import { kelayakan } from './steps.ts'
 import { retractNotices } from '../../core/perkara/undo/retract-notices.ts'
 import type { Perkara, PerkaraRow } from '../../core/perkara/perkara-store.ts'
@@ -36,6 +37,8 @@ export const confirmKelayakan = defineAct(kelayakan, 'confirmKelayakan', {
     diperiksa: { bukti: Type.Optional(Catatan) },
     layak: { bukti: Type.Optional(Catatan) },
   },
+  // an own wish that nobody has made sure of stays a task: only the head can send it back
+  noTask: (tx) => sql`(p.jalur <> 'keinginan_sendiri' and ${awaitsPersonSql(tx)})`,
   blocked({ jalur, rinci }, act, ke) {
     if (ke !== 'disetujui') return null
     if (jalur === 'keinginan_sendiri') return rinci.ditemui_id === null ? 'kelayakan.belum_dipastikan' : null

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { actOn, readCase, WELL_OFF } from '../../../test/support/cases.ts'
+import { isInInbox } from '../../../test/support/acts/offered.ts'
+import { actOn, readCase, sendOffice, WELL_OFF } from '../../../test/support/cases.ts'
 import {
   answer,
   confirm,
@@ -23,7 +24,9 @@ import { findLeaving } from '../penetapan/month/determine-kelayakan.ts'
 import { readPerkara } from '../../core/perkara/perkara-store.ts'
 import { createPengesahanTest, freeze } from '../../../test/support/aid/pengesahan.ts'
 import { rollOver } from '../pengesahan/batch/roll-over.ts'
-import { assessKelayakan } from './assess-kelayakan.ts'
+import { dateOf } from '../../core/periode/wib.ts'
+import { correctIndividu } from '../../records/individu/correct-individu.ts'
+import { assessKelayakan, verifyKelayakan } from './assess-kelayakan.ts'
 import { countLeaving } from './count-leaving.ts'
 import { SUMBER_PETUGAS } from './details.ts'
 import { restoreKelayakan, stopKelayakan } from './end-kelayakan.ts'
@@ -56,12 +59,17 @@ test('the whole way out: notice, 14 days, second officer, letter, and only then 
   const early = { code: 'kelayakan.belum_waktunya' }
   await testDb.setJam('2026-12-16T09:00:00+07:00')
   await assert.rejects(confirm(regency, id), early, 'the letter has not reached her, however long it waits')
+  assert.equal(await isInInbox(regency, 'hendra', id), false)
+  await testDb.setJam('2026-12-24T09:00:00+07:00')
+  assert.equal(await isInInbox(regency, 'hendra', id), true, 'late, and only he can send it back')
   await testDb.setJam('2026-12-02T09:00:00+07:00')
   await handLetter(regency, id)
   await answer(regency, id, 'rina', 'Mobil itu milik tamu.')
   await testDb.setJam('2026-12-16T23:59:59+07:00')
   await assert.rejects(confirm(regency, id), early, 'the last second of the fourteenth day')
+  assert.equal(await isInInbox(regency, 'hendra', id), false)
   await testDb.setJam('2026-12-17T00:00:00+07:00')
+  assert.equal(await isInInbox(regency, 'hendra', id), true)
   await assert.rejects(confirm(regency, id, 'disetujui', 'budi'), { code: 'perkara.peran_lain' })
   await confirm(regency, id)
   await signLetter(regency, '2026-12', '2026-12-17')
@@ -273,4 +281,29 @@ test('an own wish under a misspelt name: the verifikator chooses the person, who
     [perkara_id],
   )
   assert.deepEqual(rows, [{ individu_id }])
+})
+
+test('a call to somebody for whom nobody has a number is no attempt to reach her', async () => {
+  await listCitizen(regency, (await createCitizen(regency, 'Bu Tanpa HP')).individu_id, '2026-10')
+  const id = await examine(regency, 'Bu Tanpa HP', 'DTKS')
+  const tanggal = await act(regency, 'sistem', async ({ now }) => dateOf(now))
+  const said = {
+    hasil: 'tidak_ditemukan',
+    kunjungan: [{ tanggal, cara: 'telepon' }],
+    bukti: 'Tidak diangkat.',
+  }
+  const call = () => take(regency, id, 'dewi', verifyKelayakan, said)
+  await assert.rejects(call(), { fields: { 'kunjungan.0.cara': 'galat.tanpa_nomor' } })
+  const phone = {
+    individu_id: individuOf('Bu Tanpa HP'),
+    telepon: '081200003333',
+    mulai: tanggal,
+    menurut: 'warga',
+  }
+  await sendOffice(regency, 'budi', correctIndividu, {
+    ...phone,
+    peristiwa_id: uuidFrom(id, 'nomor'),
+    bukti: 'Kata anaknya.',
+  })
+  await call()
 })

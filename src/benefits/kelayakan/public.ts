@@ -16,7 +16,7 @@ export {
 } from './find-reviews.ts'
 export { openKelayakan, referKelayakan, referPerson, requestKelayakan } from './open-kelayakan.ts'
 export { recordKunjungan } from './record-kunjungan.ts'
-export { firstToldOnSql, isAnswerTimeOverSql, recordDiberitahu } from './record-told.ts'
+export { awaitsPersonSql, firstToldOnSql, isAnswerTimeOverSql, recordDiberitahu } from './record-told.ts'
 export { referSplit } from './refer-split.ts'
 
 // Ending and restoring aid

@@ -1,8 +1,8 @@
 import { sql, type RawBuilder } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
+import { inRegency } from '../../platform/db/citus.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import { standsSql } from '../../core/perkara/undo/standing.ts'
-import { dateOf } from '../../core/periode/wib.ts'
 import { ANSWER_DAYS } from './details.ts'
 
 /**
@@ -37,11 +37,26 @@ export function firstToldOnSql(table: string): RawBuilder<unknown> {
 }
 
 /** The person of the case `p` was told of its last proposal for removal, and her days to answer have passed. */
-export function isAnswerTimeOverSql(now: Date): RawBuilder<unknown> {
+export function isAnswerTimeOverSql(tx: Act['tx']): RawBuilder<unknown> {
+  return wasToldSql(tx, sql`d.hari + ${sql.lit(ANSWER_DAYS)} < (jam() at time zone 'Asia/Jakarta')::date`)
+}
+
+/**
+ * The removal `p` waits for its person: for the notice to reach her, and then for her days to answer, if she `mayAnswer`.
+ * Once a notice that never reached her has made the case late, the head has to decide what becomes of it.
+ */
+export function awaitsPersonSql(
+  tx: Act['tx'],
+  mayAnswer: RawBuilder<unknown> = sql`true`,
+): RawBuilder<unknown> {
+  return sql`(case when ${wasToldSql(tx, sql`true`)} then ${mayAnswer} and not ${isAnswerTimeOverSql(tx)}
+    else p.tenggat > jam() end)`
+}
+
+function wasToldSql(tx: Act['tx'], where: RawBuilder<unknown>): RawBuilder<unknown> {
   return sql`exists (select from diberitahu d
-    where d.perkara_id = p.perkara_id and d.kode_kabkota = p.kode_kabkota
-      and d.hari + ${ANSWER_DAYS}::int < ${dateOf(now)}::date
+    where d.perkara_id = p.perkara_id and d.kode_kabkota = p.kode_kabkota and ${inRegency(tx, 'd')} and ${where}
       and d.urutan = (select max(e.urutan) from peristiwa e
-        where e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota
-          and e.tindakan in ('assessKelayakan', 'proposePenghapusan') and ${standsSql()}))`
+        where e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota and ${inRegency(tx, 'e')}
+          and e.tindakan in ('assessKelayakan', 'proposePenghapusan') and ${standsSql('e', tx)}))`
 }

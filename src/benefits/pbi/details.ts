@@ -1,5 +1,6 @@
 import { sql, type RawBuilder } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
+import { inRegency } from '../../platform/db/citus.ts'
 import { standsSql } from '../../core/perkara/undo/standing.ts'
 import { firstToldOnSql } from '../kelayakan/public.ts'
 import type { SumberPbi } from './grounds.ts'
@@ -67,4 +68,10 @@ export async function hasReachedBpjs(
 export function isOwnWishSql(): RawBuilder<unknown> {
   return sql`exists (select from pbi b
     where b.perkara_id = p.perkara_id and b.kode_kabkota = p.kode_kabkota and b.keinginan_sendiri)`
+}
+
+/** The person of the case `p` is under treatment today. */
+export function isTreatedSql(tx: Act['tx']): RawBuilder<unknown> {
+  return sql`exists (select from perawatan w where w.individu_id = p.individu_id and w.kode_kabkota = p.kode_kabkota
+    and ${inRegency(tx, 'w')} and w.sampai >= (jam() at time zone 'Asia/Jakarta')::date)`
 }

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { after, before, beforeEach, test } from 'node:test'
+import { isInInbox } from '../../../test/support/acts/offered.ts'
 import { holderOf, readCase, sendOffice, WORDS } from '../../../test/support/cases.ts'
 import { createTestDatabase, type TestDatabase } from '../../../test/support/database.ts'
 import {
@@ -25,7 +26,7 @@ import type { Actor } from '../../platform/db/transaction.ts'
 import { tellKelahiran } from '../../core/penduduk/tell-kelahiran.ts'
 import { readPerkara } from '../../core/perkara/perkara-store.ts'
 import { createPenugasan, createPetugas } from '../../core/petugas/petugas-store.ts'
-import { answerPbi, stopPenghapusan } from './removal/end-pbi.ts'
+import { answerPbi, confirmPenghapusan, stopPenghapusan } from './removal/end-pbi.ts'
 import { whyNotYet } from './removal/end-limits.ts'
 import { confirmPenolakan, decideReaktivasi, withdrawPbi } from './judge-pbi.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
@@ -69,10 +70,13 @@ test('Bu Sariyem stays insured while somebody wants to end it: notice, 14 days, 
   const id = await proposeEnd(regency, sariyem)
   assert.equal(await insuredSince(sariyem.individu_id), '2026-01-01')
   await assert.rejects(confirmEnd(regency, id), { code: 'pbi.kabar_belum_sampai' })
+  assert.equal(await isInInbox(regency, 'hendra', id), false)
   await reach(regency, id, '2026-11-11T09:00:00+07:00')
   await testDb.setJam('2026-11-25T23:59:59+07:00')
   await assert.rejects(confirmEnd(regency, id), { code: 'pbi.masih_boleh_menjawab' })
+  assert.equal(await isInInbox(regency, 'hendra', id), false)
   await testDb.setJam('2026-11-26T00:00:00+07:00')
+  assert.equal(await isInInbox(regency, 'hendra', id), true)
   await confirmEnd(regency, id)
   assert.equal(await statusOf(id), 'diusulkan')
   assert.equal(await insuredSince(sariyem.individu_id), '2026-01-01')
@@ -107,7 +111,9 @@ test('nobody under treatment loses insurance, whatever the 14 days say', async (
     recordPerawatan.run(a, { peristiwa_id: id, individu_id, dirawat_sampai: '2026-12-10' }, null),
   )
   await assert.rejects(confirmEnd(regency, id), { code: 'pbi.dalam_perawatan' })
+  assert.equal(await isInInbox(regency, 'hendra', id), false)
   await testDb.setJam('2026-12-11T00:00:00+07:00')
+  assert.equal(await isInInbox(regency, 'hendra', id), true)
   await confirmEnd(regency, id)
 })
 
@@ -115,6 +121,12 @@ test('an own wish needs a call or a visit instead of the 14 days', async () => {
   const id = await proposeEnd(regency, await createInsured(regency, 'Pak Joyo'), { alasan: 'menolak' })
   await reach(regency, id, WINDOW_OPEN)
   await assert.rejects(confirmEnd(regency, id), { code: 'pbi.belum_dikonfirmasi' })
+  assert.equal(await isInInbox(regency, 'hendra', id), true)
+  const kunjungan = [{ tanggal: '2026-11-10', cara: 'telepon' as const }]
+  await assert.rejects(
+    act(regency, 'hendra', (a) => confirmPenghapusan.take(a, [{ ...step(id), ke: 'diusulkan', kunjungan }])),
+    { fields: { 'kunjungan.0.cara': 'galat.tanpa_nomor' } },
+  )
 })
 
 test('an emergency is decided by one officer on any day, also when every place is taken; due after 24 hours', async () => {

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { isInInbox } from '../../../test/support/acts/offered.ts'
 import { createCase, readCase, sendOffice, step, verify, type Who } from '../../../test/support/cases.ts'
 import { act, actor, WINDOW_OPEN } from '../../../test/support/regency.ts'
 import { getFileStore } from '../../platform/audit/act.ts'
@@ -220,6 +221,12 @@ test('an officer who verified one of the cases can’t endorse the batch', async
   const bytes = sign(await print(regency, frozen.pengesahan_id, { tanggal_surat: '2026-12-05' }))
   const yanto = actor('yanto', 'kepala_opd')
   await assert.rejects(endorse({ ...frozen, bytes }, yanto), { code: 'perkara.orang_sama' })
+  const { rows } = await testDb.owner.query(
+    `select usul_id from usul_tindakan where isi ->> 'pengesahan_id' = $1`,
+    [frozen.pengesahan_id],
+  )
+  assert.equal(await isInInbox(regency, yanto, rows[0].usul_id), false)
+  assert.equal(await isInInbox(regency, 'hendra', rows[0].usul_id), true)
   assert.equal((await readCase(regency, perkara_id)).status, 'menunggu_pengesahan')
   assert.equal((await endorse({ ...frozen, bytes })).keluar, 0)
 })

@@ -6,7 +6,7 @@ import { sidikOf } from '../../platform/keys/file-store.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { FileField, Uuid } from '../../core/perkara/fields.ts'
-import { takeBatchStep } from './batch/batch-kinds.ts'
+import { BATCH_KINDS, takeBatchStep } from './batch/batch-kinds.ts'
 import { akarOf } from './pengesahan.ts'
 import {
   findButir,
@@ -50,6 +50,8 @@ export const recordPengesahan = defineOfficeAct('pengesahan', 'recordPengesahan'
   async check(act, input) {
     await requireSigned(act, await getPengesahan(act, input.pengesahan_id), input)
   },
+  barsSecond: async (act, { pengesahan_id }) =>
+    hasOtherPart(act, await getPengesahan(act, String(pengesahan_id))),
   async run(act, { peristiwa_id: usul_id, ...signed }, first) {
     const row = await lockPengesahan(act, signed.pengesahan_id)
     if (row.berkas === signed.berkas) return countResult(act, row)
@@ -76,6 +78,20 @@ export const recordPengesahan = defineOfficeAct('pengesahan', 'recordPengesahan'
     return hasil
   },
 })
+
+/** This head has visited, checked or filed a case of the batch in another role. */
+async function hasOtherPart({ tx, actor }: Act, row: PengesahanRow): Promise<boolean> {
+  const { pengesahan_id, kode_kabkota, kegiatan } = row
+  const steps = BATCH_KINDS[kegiatan].steps.recordPengesahan?.kind.steps ?? []
+  const classes = steps.filter(({ tindakan }) => tindakan === 'recordPengesahan').map(({ kelas }) => kelas)
+  const { rows } = await sql`
+    select from pengesahan_butir b
+    join perkara p on p.perkara_id = b.perkara_id and p.kode_kabkota = b.kode_kabkota
+    join pelaku a on a.akar_id = p.akar_id and a.kode_kabkota = p.kode_kabkota
+    where b.pengesahan_id = ${pengesahan_id} and b.kode_kabkota = ${kode_kabkota} and p.status = 'menunggu_pengesahan'
+      and a.petugas_id = ${actor.petugas_id} and a.kelas <> all (${classes}::text[]) limit 1`.execute(tx)
+  return rows.length > 0
+}
 
 /** Checks before the endorsement that the stored items still give the root on the letter. */
 async function requireAkar(act: Act, row: PengesahanRow): Promise<void> {

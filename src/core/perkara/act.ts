@@ -24,7 +24,7 @@ import type { ActName, Kind, Outcome, OutcomeFields, Peran, Step, StepTable } fr
 import type { Reading } from '../table/table-reading.ts'
 import { takeAll, takeEach, type Verdict } from './take.ts'
 import { claimAnswers, lockAnswers, requireAsProposed } from './approval/same-answers.ts'
-import { type Before, requireConfirmed, requireSecond } from './approval/approval.ts'
+import { type BarsSecond, type Before, requireConfirmed, requireSecond } from './approval/approval.ts'
 import { HOLDABLE_ACTS } from './approval/held-steps.ts'
 import type { SheetResults } from '../table/sheet-results.ts'
 
@@ -210,6 +210,7 @@ export interface OfficeAct extends AnyAct, Takers, Parties {
   /** It decides many rows, which this field counts. The second officer reads the drawn ones, as a batch. */
   readonly countedBy?: string
   readonly approval?: Before
+  readonly barsSecond?: BarsSecond
 }
 
 interface Takers {
@@ -265,6 +266,8 @@ interface OfficeSpec<F extends TProperties, R extends TSchema> extends Parties {
   oleh: readonly [Peran, ...Peran[]]
   kedua?: Peran
   approval?: Before
+  /** For an act whose `run` refuses some second officers: the same rule, so that their inbox does not offer it. */
+  barsSecond?: BarsSecond
   correction?: Exclude<Correction, 'takeBack'>
   isFromRow?: true
   about?: LookAbout

@@ -155,9 +155,7 @@ export function findConflict(
   isParaf: boolean,
 ): ProblemCode | null {
   if (tugasFor({ actor }, perkara, step) === undefined) return 'perkara.wilayah_lain'
-  // anybody can fill in a form, also without an account
-  if (actor.isUnconfirmed && (step.kelas !== 'pengisi' || step.kelas_kedua !== ''))
-    return 'petugas.belum_diakui'
+  if (actor.isUnconfirmed && needsConfirmedAccount(step)) return 'petugas.belum_diakui'
   const [peran, kelas] = isParaf ? [step.peran_kedua, step.kelas_kedua] : [step.peran, step.kelas]
   const held = perkara.pelaku[actor.petugas_id ?? ''] ?? kelas
   const isFree = held === TYPIST ? kelas === 'pengisi' || isOpenToTypist(peran, kelas) : held === kelas
@@ -165,6 +163,11 @@ export function findConflict(
   return step.syarat === 'sekali' && perkara.langkah_saya.includes(step.tindakan)
     ? 'perkara.orang_sama'
     : null
+}
+
+/** Anybody can fill in a form, also without an account. */
+export function needsConfirmedAccount({ kelas, kelas_kedua }: Step): boolean {
+  return kelas !== 'pengisi' || kelas_kedua !== ''
 }
 
 /**

@@ -42,8 +42,7 @@ export async function inviteOfficer(
   await requireOwnAccount(act, petugas_id)
   const jenis = actor.petugas_id === null ? 'operator' : saksi_petugas_id === null ? 'pertama' : 'pulih'
   if (jenis === 'pertama' && (await hasKunci(act, petugas_id))) throw new Problem('petugas.sudah_berkunci')
-  if (actor.peran === 'admin_kabkota' && (await isAdmin(act, petugas_id)))
-    throw new Problem('petugas.undang_admin')
+  if (await needsMinistryLink(act, petugas_id)) throw new Problem('petugas.undang_admin')
   if (await isAbsent(act, petugas_id)) throw new Problem('petugas.pihak_luar')
   const kode = undangan_id === undefined ? newKode() : derivedKode(keystore, `${undangan_id}/${petugas_id}`)
   const kedaluwarsa = new Date(now.getTime() + UNDANGAN_HARI * DAY_MS)
@@ -79,7 +78,9 @@ async function isAbsent({ tx, luar }: Act, petugas_id: string): Promise<boolean>
   return rows[0]?.isAbsent ?? false
 }
 
-async function isAdmin({ tx }: Act, petugas_id: string): Promise<boolean> {
+/** No administrator makes the link of another. */
+export async function needsMinistryLink({ tx, actor }: Act, petugas_id: string): Promise<boolean> {
+  if (actor.peran !== 'admin_kabkota') return false
   const { rows } = await sql`select from penugasan
     where petugas_id = ${petugas_id} and peran = 'admin_kabkota' and ${inForce()} limit 1`.execute(tx)
   return rows.length > 0

@@ -32,8 +32,14 @@ function isReader({ actor, luar }: Act, work: Work, reader: Reader): boolean {
   if (actor.isWaiting || actor.ditelaah || luar.some((pihak) => pihak === PIHAK_OF[actor.peran])) return false
   if ((tanpa && !luar.includes(tanpa)) || (dengan && luar.includes(dengan))) return false
   const isOwner = owners.includes(actor.peran)
+  if (reader === 'owner' && actor.isUnconfirmed && isApproval(work)) return false
   if (isVillageRegister({ luar })) return reader === 'owner' && isOwner && isVillageWork(actor, work.name)
   return reader === 'owner' ? isOwner : whenLate.includes(actor.peran) && (isAssigned || !isOwner)
+}
+
+/** News of a refused request is of this kind too, and asks for no answer. */
+function isApproval({ cost }: Work): boolean {
+  return cost.kind === 'persetujuan' && cost.class !== 'opportunity'
 }
 
 export async function readItems(

@@ -1,4 +1,4 @@
-import { sql } from 'kysely'
+import { type RawBuilder, sql } from 'kysely'
 import { Type } from 'typebox'
 import type { Act } from '../../platform/audit/act.ts'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
@@ -91,6 +91,11 @@ export function findPutusan(act: Act, { bagian }: KirimanRow, read: Read | null)
 export function maySettle(act: Act, row: KirimanRow): boolean {
   const { peran, petugas_id } = act.actor
   return SETTLERS.some((one) => one === peran) && (row.penelitian || row.petugas_id !== petugas_id)
+}
+
+/** The same for the submission `k`, of an officer who has such a role. */
+export function maySettleSql({ actor }: Act): RawBuilder<unknown> {
+  return sql`(k.penelitian or k.petugas_id <> ${actor.petugas_id})`
 }
 
 export function isSupervised({ actor }: Act, { kode_wilayah }: KirimanRow): boolean {

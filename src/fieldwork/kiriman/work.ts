@@ -3,7 +3,7 @@ import { findPhones, SILENT_DAYS, INBOX } from './look-kiriman.ts'
 import { listConfirmable } from '../../records/individu/public.ts'
 import { type Work, defineWork, dueAfter } from '../../core/work/work.ts'
 import { SETTLERS, SENDERS } from './roles.ts'
-import { supervisedSql } from './settle-kiriman.ts'
+import { maySettleSql, supervisedSql } from './settle-kiriman.ts'
 import { findWaitingFindings } from './findings/look-findings.ts'
 
 /** Without the deaths that already wait as reported ones. */
@@ -13,7 +13,7 @@ export const findingsWork: Work = defineWork('temuan', {
   whenLate: ['kepala_opd'],
   href: INBOX,
   async waiting(act, reader) {
-    const findings = await findWaitingFindings(act)
+    const findings = await findWaitingFindings(act, reader)
     const deaths = findings.some(({ jenis }) => jenis === 'meninggal')
       ? await listConfirmable(act, reader)
       : []
@@ -31,8 +31,8 @@ export const heldWork: Work = defineWork('kiriman', {
   owners: SETTLERS,
   whenLate: ['kepala_opd'],
   href: INBOX,
-  waiting: (act) =>
-    sql`select k.tenggat as due, k.kode_wilayah as kode_desa from kiriman k where k.tenggat is not null and ${supervisedSql(act)}`,
+  waiting: (act, reader) => sql`select k.tenggat as due, k.kode_wilayah as kode_desa from kiriman k
+    where k.tenggat is not null and ${supervisedSql(act)} and ${reader === 'owner' ? maySettleSql(act) : sql`true`}`,
 })
 
 export const phonesWork: Work = defineWork('ponsel', {

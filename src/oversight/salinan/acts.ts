@@ -47,6 +47,10 @@ export const releaseSalinan = defineOfficeAct('salinan', 'releaseSalinan', {
   async check(act, input) {
     if ((await getReleasable(act, input)).dasar !== null) throw new Problem('salinan.sudah_diizinkan')
   },
+  async barsSecond(act, { salinan_id }) {
+    const [salinan] = await listSalinan(act, String(salinan_id))
+    return salinan?.auditor_id === act.actor.petugas_id
+  },
   async run(act, input, first) {
     const { salinan_id, auditor_id, kode_kabkota } = await getReleasable(act, input)
     const { petugas_id, peran } = act.actor

@@ -1,4 +1,5 @@
 import { Type } from 'typebox'
+import type { Act } from '../../../platform/audit/act.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { defineOfficeAct } from '../../../core/perkara/act.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
@@ -6,6 +7,7 @@ import {
   findUnconfirmed,
   recordPengakuan,
   isPengakuanRecorded,
+  type Unconfirmed,
 } from '../../../core/petugas/pengakuan-store.ts'
 
 /**
@@ -22,9 +24,7 @@ export const confirmPetugas = defineOfficeAct('pengakuan', 'confirmPetugas', {
   async run(act, { peristiwa_id, akun_diakui }) {
     if (await isPengakuanRecorded(act, peristiwa_id, akun_diakui)) return
     const waiting = await findUnconfirmed(act)
-    // also on a register that refuses nothing else: a false head could end every alarm
-    const isOwnOpen = waiting.some((one) => one.petugas_id === act.actor.petugas_id && one.program === null)
-    if (act.actor.isUnconfirmed || isOwnOpen) throw new Problem('petugas.belum_diakui')
+    if (isOwnAccountOpen(act, waiting)) throw new Problem('petugas.belum_diakui')
     for (const petugas_id of akun_diakui) {
       const own = waiting.filter((one) => one.petugas_id === petugas_id)
       if (own.length === 0) throw new Problem('pengakuan.tidak_menunggu', { isian: 'akun_diakui' })
@@ -35,3 +35,9 @@ export const confirmPetugas = defineOfficeAct('pengakuan', 'confirmPetugas', {
     await recordPengakuan(act, peristiwa_id, named)
   },
 })
+
+/** Such a head confirms nobody, also on a register that refuses nothing else: a false one could end every alarm. */
+export function isOwnAccountOpen({ actor }: Act, waiting: readonly Unconfirmed[]): boolean {
+  const isListed = waiting.some((one) => one.petugas_id === actor.petugas_id && one.program === null)
+  return actor.isUnconfirmed === true || isListed
+}

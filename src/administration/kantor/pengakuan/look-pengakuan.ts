@@ -6,7 +6,7 @@ import type { Cell, Choice, Link, Look } from '../../../core/perkara/look.ts'
 import type { OfficeSection } from '../../../core/petugas/home.ts'
 import { findUnconfirmed, type Unconfirmed } from '../../../core/petugas/pengakuan-store.ts'
 import { formatMinute } from '../../../core/periode/clock.ts'
-import { confirmPetugas } from './confirm-petugas.ts'
+import { confirmPetugas, isOwnAccountOpen } from './confirm-petugas.ts'
 import { defineWork, type Work } from '../../../core/work/work.ts'
 import { dueAfterWorkingDays, findDaysOffBulk, NATION } from '../../../core/periode/holidays.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
@@ -37,7 +37,10 @@ export const PENGAKUAN_WORK: readonly Work[] = [
     whenLate: ['dpo'],
     href: PAGE.path,
     async waiting(act, reader) {
-      const own = (await findAwaited(act)).filter((ways) => reader === 'supervisor' || mayConfirm(ways))
+      const awaited = await findAwaited(act)
+      if (reader === 'owner' && awaited.length > 0 && isOwnAccountOpen(act, await findUnconfirmed(act)))
+        return []
+      const own = awaited.filter((ways) => reader === 'supervisor' || mayConfirm(ways))
       const kode_kabkota = daerahOf(act) ?? NATION
       const starts = own.map(([first]) => ({
         kode_kabkota,

@@ -23,6 +23,7 @@ export const appointAdmin = defineOfficeAct('admin', 'appointAdmin', {
   tanda: () => ({}),
   fields: { admin_id: Uuid, dasar: Dasar },
   check: (act, { admin_id }) => requireCandidate(act, admin_id),
+  barsSecond: ({ actor }, { admin_id }) => admin_id === actor.petugas_id,
   async run(act, { peristiwa_id: penugasan_id, admin_id: petugas_id, dasar }, first) {
     if (!first) throw new Error('proposed by nobody')
     const { rows } = await sql`select from penugasan where penugasan_id = ${penugasan_id}`.execute(act.tx)

@@ -13,7 +13,12 @@ import { revokeKunciAll } from '../../../core/petugas/kunci-store.ts'
 import { requireOwnAccount, requireOwnKeys } from '../../../core/petugas/require-account.ts'
 import { createToken as create, hasToken, revokeToken as revoke } from '../../../core/petugas/token-store.ts'
 import { sendSurel, SurelField } from '../../../core/petugas/surel.ts'
-import { inviteOfficer, UNDANGAN_HARI, undanganPath } from '../../../core/petugas/undangan-store.ts'
+import {
+  inviteOfficer,
+  needsMinistryLink,
+  UNDANGAN_HARI,
+  undanganPath,
+} from '../../../core/petugas/undangan-store.ts'
 
 /** The regency's admin appoints inside the regency, the ministry in the whole nation. */
 export const ADMIN = ['admin_kabkota', 'pusdatin'] as const
@@ -90,6 +95,7 @@ export const recoverPetugas = defineOfficeAct('petugas', 'recoverPetugas', {
   fields: { petugas_id: Uuid },
   hands: Type.Object({ undangan: Type.String() }),
   check: (act, { petugas_id }) => requireOwnAccount(act, petugas_id),
+  barsSecond: (act, { petugas_id }) => needsMinistryLink(act, String(petugas_id)),
   async run(act, { peristiwa_id: undangan_id, petugas_id }, first) {
     const saksi_petugas_id = first?.petugas_id ?? ''
     const kode = await inviteOfficer(act, { petugas_id, undangan_id, saksi_petugas_id })

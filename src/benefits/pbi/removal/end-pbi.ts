@@ -3,10 +3,11 @@ import { Type } from 'typebox'
 import type { Act } from '../../../platform/audit/act.ts'
 import { insertRows } from '../../../platform/db/insert-rows.ts'
 import { reachKabar } from '../../../core/kabar/kabar-store.ts'
-import { recordDiberitahu } from '../../kelayakan/public.ts'
+import { awaitsPersonSql, recordDiberitahu } from '../../kelayakan/public.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
 import { defineAct } from '../../../core/perkara/act.ts'
+import { requirePhoneForCalls } from '../../../core/perkara/known-phone.ts'
 import { Catatan, Kata, Uuid, CitizenText } from '../../../core/perkara/fields.ts'
 import {
   insertVerifikasi,
@@ -17,6 +18,7 @@ import {
   whyUnheard,
 } from '../../verifikasi/public.ts'
 import { AlasanPbi } from '../alasan.ts'
+import { isOwnWishSql, isTreatedSql } from '../details.ts'
 import { whyNotYet } from './end-limits.ts'
 import { pbi } from '../steps.ts'
 import { isDead } from '../../../core/penduduk/kematian/record-kematian.ts'
@@ -41,6 +43,7 @@ export const proposePenghapusan = defineAct(pbi, 'proposePenghapusan', {
     const { individu_id } = perkara
     await requireNoOther(act, perkara)
     requirePast(act, kunjungan)
+    await requirePhoneForCalls(act, perkara, kunjungan)
     if ((await findStanding(act, perkara)) === 'neither') throw new Problem('pbi.bukan_peserta')
     if (alasan === 'tidak_ditemukan') await requireSearched(act, perkara, kunjungan, 'alasan')
     if (alasan === 'meninggal' && !(await isDead(act, individu_id)))
@@ -100,6 +103,7 @@ export const answerPbi = defineAct(pbi, 'answerPbi', {
 export const confirmPenghapusan = defineAct(pbi, 'confirmPenghapusan', {
   correction: ({ ke }) => ({ by: ke === 'aktif' ? 'proposePenghapusan' : 'stopPenghapusan' }),
   ke: { diusulkan: { ...Visits, bukti: Type.Optional(Catatan) }, aktif: {} },
+  noTask: (tx) => sql`(${isTreatedSql(tx)} or ${awaitsPersonSql(tx, sql`not ${isOwnWishSql()}`)})`,
   blocked({ rinci }, { now }, ke) {
     if (ke === 'aktif') return null
     return rinci.awaitsList ? 'pbi.daftar_menunggu' : whyNotYet(rinci, dateOf(now))
@@ -108,6 +112,7 @@ export const confirmPenghapusan = defineAct(pbi, 'confirmPenghapusan', {
     if (input.ke !== 'diusulkan') return
     const { kunjungan = [] } = input
     requirePast(act, kunjungan)
+    await requirePhoneForCalls(act, perkara, kunjungan)
     if (perkara.rinci.isOwnWish && !kunjungan.some(({ cara }) => cara !== 'tetangga'))
       throw new Problem('pbi.belum_dikonfirmasi')
     await requireSearchStands(act, perkara)

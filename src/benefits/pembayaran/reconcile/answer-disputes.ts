@@ -2,6 +2,8 @@ import { enqueueRecount } from '../../../core/kepesertaan/enqueue-recount.ts'
 import { lockOrders } from '../../../core/kepesertaan/perintah/order-store.ts'
 import type { Proposer } from '../../../core/perkara/act.ts'
 import type { Act } from '../../../platform/audit/act.ts'
+import { createBacklogCache } from '../../../core/work/backlog.ts'
+import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { lockReports } from '../laporan/sending.ts'
 import { acceptPayments, denyPayments } from './answer-payments.ts'
@@ -11,7 +13,7 @@ import { notifyRaters } from './follow-complaints.ts'
 import { type Finding, type FindingKind, HELD, isAmong, type Line } from './line.ts'
 import type { Listed } from './list-findings.ts'
 import { divideMissing, oweRest } from './owe-rest.ts'
-import { findOfficers } from './recorders.ts'
+import { findOfficers, findRecorders } from './recorders.ts'
 import type { Scheme } from './scheme.ts'
 import { walkLines } from './walk-lines.ts'
 
@@ -62,8 +64,14 @@ export async function answerDisputes(act: Act, scheme: Scheme, answer: Answer): 
   return ids
 }
 
+/** What says which findings an answer is about. */
+type Covering = Pick<Answer, 'peristiwa_id' | 'periode' | 'jenis_temuan' | 'temuan_id' | 'sampai'> & {
+  jawaban_temuan: string
+  first: Pick<Proposer, 'petugas_id'> | null
+}
+
 /** An answer for all of a kind leaves alone those that have one. */
-function isCovered(answer: Answer, finding: Finding): boolean {
+function isCovered(answer: Covering, finding: Finding): boolean {
   const { jenis, temuan_id, sejak, isDenied, recorder, putusan, payments = [] } = finding
   if (jenis !== answer.jenis_temuan || isDenied) return false
   if (sejak > answer.sampai || payments.some(({ waktu }) => waktu > answer.sampai)) return false
@@ -74,11 +82,34 @@ function isCovered(answer: Answer, finding: Finding): boolean {
 }
 
 /** Whoever recorded a payment confirms the answer about it only where nobody else has that role. */
-async function requireOther(act: Act, { kode_kabkota }: Scheme, listed: readonly Listed[]): Promise<void> {
-  const { petugas_id, peran } = act.actor
-  if (listed.every(({ finding }) => finding.recorder?.petugas_id !== petugas_id)) return
-  const officers = await findOfficers(act, kode_kabkota, peran)
-  if (officers.some((id) => id !== petugas_id)) throw refuse('galat.temuan_pencatat')
+async function requireOther(act: Act, scheme: Scheme, listed: readonly Listed[]): Promise<void> {
+  if (listed.every(({ finding }) => finding.recorder?.petugas_id !== act.actor.petugas_id)) return
+  if (await hasColleague(act, scheme)) throw refuse('galat.temuan_pencatat')
+}
+
+async function hasColleague(act: Act, { kode_kabkota }: Scheme): Promise<boolean> {
+  return (await findOfficers(act, kode_kabkota, act.actor.peran)).some((id) => id !== act.actor.petugas_id)
+}
+
+const knownRecorders = createBacklogCache<ReadonlySet<string | undefined>>()
+
+/** The same for the inbox. Only somebody who has recorded payments, and has a colleague, costs a search of the period. */
+export async function isBarredAsRecorder(act: Act, scheme: Scheme, answer: Covering): Promise<boolean> {
+  const { petugas_id } = act.actor
+  if (petugas_id === null || !(await hasColleague(act, scheme))) return false
+  const files = await withScope(act, SCOPE.reconciliation, () => findRecorders(act, scheme.kode_kabkota))
+  if (!files.values().some((one) => one.petugas_id === petugas_id)) return false
+  const known = knownRecorders.get(act, answer.peristiwa_id)
+  if (known) return known.has(petugas_id)
+  const recorders = new Set<string | undefined>()
+  let rows = 0
+  for await (const lines of walkLines((step) => step(act), await openBook(act, scheme, [answer.periode]))) {
+    rows += lines.length
+    for (const finding of lines.flatMap(({ findings }) => findings))
+      if (isCovered(answer, finding)) recorders.add(finding.recorder?.petugas_id)
+  }
+  knownRecorders.set(act, { value: recorders, rows }, answer.peristiwa_id)
+  return recorders.has(petugas_id)
 }
 
 /** Why a finding can't have this answer. Only a place that a list here has can be paid again. */

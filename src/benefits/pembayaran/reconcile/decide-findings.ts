@@ -8,7 +8,7 @@ import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { tellPayees } from '../tell-local-aid.ts'
 import { listAnggaran } from '../../../core/kepesertaan/anggaran.ts'
 import { defineOfficeAct } from '../../../core/perkara/act.ts'
-import { requireConfirmed } from '../../../core/perkara/approval/approval.ts'
+import { type ApprovalRequest, requireConfirmed } from '../../../core/perkara/approval/approval.ts'
 import { Periode, Uuid, KodeProgram } from '../../../core/perkara/fields.ts'
 import { findUsul, ownKabkota } from '../../../core/perkara/approval/usul-store.ts'
 import { listMonthsFrom } from '../../../core/aturan/owed-months.ts'
@@ -22,7 +22,14 @@ import { findOwnScheme, periodOf, type Scheme } from './scheme.ts'
 import type { Totals } from './totals.ts'
 import { selectVisible, walkLines } from './walk-lines.ts'
 import { lockText } from '../../../core/kepesertaan/payment-texts.ts'
-import { type Answer, answerDisputes, DISPUTES, findDisputeFault, requireMissing } from './answer-disputes.ts'
+import {
+  type Answer,
+  answerDisputes,
+  DISPUTES,
+  findDisputeFault,
+  isBarredAsRecorder,
+  requireMissing,
+} from './answer-disputes.ts'
 import { checkOwedCorrection, CORRECT_OWED, correctOwed, OWED_IS_WRONG } from '../owed/correct-owed.ts'
 
 const OTHER_ROUNDS = 11
@@ -96,6 +103,7 @@ export const resolveTemuan = defineOfficeAct('pembayaran', 'resolveTemuan', {
     const { single } = await getSpan(act, scheme, input, act.actor)
     await getJoint(act, scheme, input, single, act.actor)
   },
+  barsSecond: isRecorderOfDispute,
   async run(act, sent, first) {
     const scheme = await getOwnScheme(act, sent.program)
     if (sent.jenis_temuan === OWED_IS_WRONG) return correctOwed(act, scheme, sent, first)
@@ -121,6 +129,25 @@ export const resolveTemuan = defineOfficeAct('pembayaran', 'resolveTemuan', {
       await tellPayees(act, scheme.anggaran, new Map([[payee, 'anggaran.gugur']]))
   },
 })
+
+async function isRecorderOfDispute(
+  act: Act,
+  sent: Readonly<Record<string, unknown>>,
+  request: ApprovalRequest,
+): Promise<boolean> {
+  const { program, periode, jenis_temuan, temuan_id, jawaban_temuan } = sent
+  // no other finding has a recorder
+  if (jenis_temuan !== 'tidak_sampai') return false
+  return isBarredAsRecorder(act, await getOwnScheme(act, String(program)), {
+    peristiwa_id: request.usul_id,
+    periode: String(periode),
+    jenis_temuan,
+    ...(typeof temuan_id === 'string' && { temuan_id }),
+    jawaban_temuan: String(jawaban_temuan),
+    sampai: request.waktu,
+    first: request,
+  })
+}
 
 /** An amount beside a finding's answer would seem to correct what is owed, and change nothing. */
 function readAnswer(

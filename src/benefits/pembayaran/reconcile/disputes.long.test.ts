@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { test, type TestContext } from 'node:test'
+import type { Who } from '../../../../test/support/cases.ts'
+import { listInboxLinks } from '../../../../test/support/acts/offered.ts'
 import { parse } from 'csv-parse/sync'
 import { sql } from 'kysely'
 import { decreeFor } from '../../../../test/support/aid/anggaran.ts'
@@ -317,6 +319,12 @@ test('without the ministry, "I did not get this" reopens the round, is one task,
   await assert.rejects(
     answer(['budi', 'hendra'], 'sesuai', findingOf(verifiers, 'Bibah')),
     /pencatat|mencatat/,
+  )
+  const hasRequest = async (who: Who): Promise<boolean> =>
+    (await listInboxLinks(regency, who)).some((href) => href.includes('?usul='))
+  assert.deepEqual(
+    [await hasRequest('hendra'), await hasRequest(actor('yanto', 'kepala_opd'))],
+    [false, true],
   )
   await testDb.owner.query(`update penugasan set sampai = '2026-11-10' where petugas_id = $1`, [
     regency.petugas.yanto,

@@ -40,8 +40,8 @@ function listPhases(act: Act, list: BatchAsk): [Phase, Condition][] {
   const only: Partial<Record<Phase, Condition>> = {
     daftar_awal: sql`p.jalur = 'desa'`,
     kunjungi: sql`not (p.jalur = 'desa' and p.status = 'diajukan')`,
-    tegaskan: isUsulan ? sql`true` : sql`not ${isAnswering(act.now)}`,
-    menjawab: isUsulan ? sql`false` : isAnswering(act.now),
+    tegaskan: isUsulan ? sql`true` : sql`not ${isAnswering(act.tx)}`,
+    menjawab: isUsulan ? sql`false` : isAnswering(act.tx),
   }
   const endorsed = sql`${ofMonth} and ${isIn(isUsulan ? ENDORSED_USULAN : ['disahkan'])}`
   const unsent = sql`(p.jenis = 'usulan' and p.status = 'disahkan')`
@@ -166,9 +166,9 @@ export async function countEndorsed(act: Act, list: BatchAsk): Promise<Map<Phase
 }
 
 /** Of `perkara p`. Who leaves by their own wish has nothing to answer. */
-function isAnswering(now: Date) {
+function isAnswering(tx: Act['tx']) {
   return sql`case when p.status in ('diusulkan_tidak_layak', 'penghapusan_diusulkan') and p.jalur <> 'keinginan_sendiri'
     then not ${isOwnWishSql()}
-      and not ${isAnswerTimeOverSql(now)}
+      and not ${isAnswerTimeOverSql(tx)}
     else false end`
 }

@@ -11,6 +11,7 @@ import {
   findLapsedRequests,
   findRequests,
   listApprovals,
+  mayAnswerRequest,
   mayConfirm,
   type OpenRequest,
 } from '../../../core/perkara/approval/requests.ts'
@@ -84,7 +85,7 @@ async function findReadable(
   const readable: OpenRequest[] = []
   for (const one of requests) {
     if (isMeant && !(await isMeant(one.isi))) continue
-    if (mayConfirm(act, one) || !(await isClosedTo(act, one))) readable.push(one)
+    if (mayAnswerRequest(act, one) || !(await isClosedTo(act, one))) readable.push(one)
   }
   return readable
 }
@@ -98,7 +99,7 @@ async function readCards(act: Act, deps: OfficeDeps, requests: readonly OpenRequ
   const cards: Card[] = []
   for (const one of requests) {
     const { declared, usul_id, isi, petugas_id, waktu } = one
-    const isMine = mayConfirm(act, one)
+    const isMine = mayAnswerRequest(act, one)
     const isOwn = petugas_id === act.actor.petugas_id
     const href = pageOfRequest(one)
     const file = { text: say('pencatatan.unduh'), href: `/petugas/dokumen/${usul_id}` }
@@ -115,7 +116,7 @@ async function readCards(act: Act, deps: OfficeDeps, requests: readonly OpenRequ
       ...(isNamed && (await readWarnings(act, declared.tindakan, { ...isi }))),
       effect: say(`akibat.${declared.tindakan}`),
       page: href && hasPart(act, one) ? { href, text: say('lihat_dulu') } : undefined,
-      ...offerAnswers(one, isOwn, isMine && offerConfirm(one)),
+      ...offerAnswers(one, isOwn, isMine && (mayConfirm(act, one) ? offerConfirm(one) : explainBar(act))),
     })
   }
   return cards
@@ -172,6 +173,10 @@ function follows({ actor }: Act, { first, second }: Approval): boolean {
 
 function hasPart({ actor }: Act, { first, second }: OpenRequest): boolean {
   return [...first, ...second].some((peran) => peran === actor.peran)
+}
+
+function explainBar({ actor }: Act): Pick<Card, 'hints'> {
+  return { hints: [say(actor.isUnconfirmed ? 'pengakuan.akun_anda' : 'menunggu_kedua.orang_lain')] }
 }
 
 function offerConfirm({ declared, usul_id, isi }: OpenRequest): Pick<Card, 'confirm' | 'hints'> {

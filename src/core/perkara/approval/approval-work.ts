@@ -5,13 +5,16 @@ import { inReach } from '../../../platform/db/outage.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { kodeOf } from '../../../platform/lib/uuid.ts'
 import { type Anggaran, listAnggaran } from '../../kepesertaan/anggaran.ts'
+import { inForce } from '../../petugas/petugas-store.ts'
 import { DRAWN_ROWS } from '../../work/draw-rows.ts'
 import { defineWork, type Reader, type Work, type WorkItem } from '../../work/work.ts'
 import type { AnyAct, CaseAct } from '../act.ts'
+import { findOptions } from '../options.ts'
+import { readPerkara } from '../perkara-store.ts'
 import { TAKE_BACK } from '../undo/standing.ts'
 import { findKind, isOn, stepsOfAct } from '../steps.ts'
 import { answerDue } from './approval.ts'
-import { findLapsedRequests, findRequests, listApprovals, mayConfirm } from './requests.ts'
+import { findLapsedRequests, findRequests, listApprovals, mayConfirm, type OpenRequest } from './requests.ts'
 import { ownKabkota } from './usul-store.ts'
 
 /** The noun of the page with the cards of all office acts. */
@@ -53,9 +56,10 @@ function requestWork(acts: readonly AnyAct[], peran: string): Work {
       const own = listApprovals(acts, act.luar).filter(({ second }) => second.some((one) => one === peran))
       // a colleague's request may be about a sealed person
       const isHeard = (id: string) => act.actor.peran !== 'verifikator' || id === act.actor.petugas_id
-      const requests = (await findRequests(act, own)).filter((one) =>
-        reader === 'owner' ? mayConfirm(act, one) : !one.isOutdated && isHeard(one.petugas_id),
-      )
+      const requests: OpenRequest[] = []
+      for (const one of await findRequests(act, own))
+        if (reader === 'owner' ? await isOwnTask(act, one) : !one.isOutdated && isHeard(one.petugas_id))
+          requests.push(one)
       const programs = await findPrograms(act, requests)
       return requests.map((one) => ({
         ...itemOf({ ...one, ...one.declared }, programs),
@@ -65,6 +69,17 @@ function requestWork(acts: readonly AnyAct[], peran: string): Work {
       }))
     },
   })
+}
+
+/** A request that this officer may not confirm waits for a colleague. Without one it would wait for nobody, so it is theirs to refuse. */
+async function isOwnTask(act: Act, request: OpenRequest): Promise<boolean> {
+  if (!request.isBarred) return mayConfirm(act, request)
+  const { second, petugas_id, kode_kabkota } = request
+  const { rows } = await sql`select from penugasan g
+    where g.peran = any (${second}::text[]) and g.petugas_id not in (${petugas_id}, ${act.actor.petugas_id})
+      and (starts_with(g.kode_wilayah, ${kode_kabkota}) or starts_with(${kode_kabkota}, g.kode_wilayah))
+      and ${inForce('g')} limit 1`.execute(act.tx)
+  return rows.length === 0
 }
 
 function batchWork(acts: readonly AnyAct[]): Work {
@@ -136,24 +151,39 @@ function refusedWork(acts: readonly AnyAct[]): Work {
 }
 
 function takeBackWork(acts: readonly AnyAct[]): Work {
-  const steps = acts
-    .filter((one): one is CaseAct => one.tindakan === TAKE_BACK)
-    .flatMap(stepsOfAct)
-    .filter(({ peran_kedua }) => peran_kedua !== '')
+  const takeBacks = acts.filter((one): one is CaseAct => one.tindakan === TAKE_BACK)
+  const steps = takeBacks.flatMap(stepsOfAct).filter(({ peran_kedua }) => peran_kedua !== '')
   return defineWork('paraf_penarikan', {
     cost: { kind: 'persetujuan', class: 'task', unit: 'family', minutes: 2 },
     owners: [...new Set(steps.map(({ peran }) => peran))],
     whenLate: [...new Set(steps.map(({ peran_kedua }) => peran_kedua))],
     href: '/petugas',
-    waiting(act, reader) {
+    async waiting(act, reader) {
       const places = steps
         .filter((step) => isOn(step, act.luar) && [step.peran, step.peran_kedua].includes(act.actor.peran))
         .map(({ jenis, dari }) => `${jenis} ${dari}`)
       const isAsked = sql`u.tindakan = ${sql.lit(TAKE_BACK)}
         and p.jenis || ' ' || p.status = any (${[...new Set(places)]}::text[])`
-      return findOnCases(act, reader, 'paraf', isAsked)
+      const asked = await findOnCases(act, reader, 'paraf', isAsked)
+      return (reader === 'owner' ? await selectCompletable(act, takeBacks, asked) : asked).map(itemOfCase)
     },
   })
+}
+
+/** Take-backs are rare, so each is asked of the rule that its page and its act ask. */
+async function selectCompletable(
+  act: Act,
+  takeBacks: readonly CaseAct[],
+  asked: readonly OnCase[],
+): Promise<OnCase[]> {
+  const free = new Set<string>()
+  for (const declared of takeBacks) {
+    const ids = asked.filter(({ jenis }) => jenis === declared.kind.jenis).map((one) => one.perkara_id)
+    for (const perkara of ids.length > 0 ? await readPerkara(act, declared.kind, ids) : [])
+      if (findOptions(act, perkara, [declared]).some(({ problem, isParaf }) => !problem && !isParaf))
+        free.add(perkara.perkara_id)
+  }
+  return asked.filter(({ perkara_id }) => free.has(perkara_id))
 }
 
 /** Records for cases that have ended, or that take a step back. */
@@ -165,9 +195,18 @@ const RECORD_WORK: Work = defineWork('pencatatan', {
   async waiting(act, reader) {
     const isAsked = sql`u.perkara_id is not null and u.diambil_pada is null
       and (p.tenggat is null or u.tindakan = ${TAKE_BACK})`
-    return act.luar.length === 0 ? [] : findOnCases(act, reader, 'usul_tindakan', isAsked)
+    return act.luar.length === 0
+      ? []
+      : (await findOnCases(act, reader, 'usul_tindakan', isAsked)).map(itemOfCase)
   },
 })
+
+interface OnCase {
+  perkara_id: string
+  jenis: string
+  individu_id: string | null
+  waktu: Date
+}
 
 /** The cases `p` that have not moved since a first officer's row `u`. That officer hears when it is late. */
 async function findOnCases(
@@ -175,8 +214,8 @@ async function findOnCases(
   reader: Reader,
   table: 'paraf' | 'usul_tindakan',
   where: RawBuilder<unknown>,
-): Promise<WorkItem[]> {
-  const { rows } = await sql<{ perkara_id: string; jenis: string; individu_id: string | null; waktu: Date }>`
+): Promise<OnCase[]> {
+  const { rows } = await sql<OnCase>`
     select u.perkara_id, p.jenis, case when p.jalur not like '%khusus' then p.individu_id end as individu_id,
       min(u.waktu) as waktu
     from ${sql.table(table)} u
@@ -184,12 +223,16 @@ async function findOnCases(
     where ${where} and ${inRegency(tx, 'u')} and ${inReach(tx, 'u.kode_kabkota')}
       and u.petugas_id ${reader === 'owner' ? sql`<>` : sql`=`} ${actor.petugas_id}
     group by 1, 2, 3`.execute(tx)
-  return rows.map(({ perkara_id, jenis, individu_id, waktu }) => ({
+  return rows
+}
+
+function itemOfCase({ perkara_id, jenis, individu_id, waktu }: OnCase): WorkItem {
+  return {
     // a private case joins no family's row
     ...(individu_id && !findKind(jenis)?.work.isPrivate
       ? { individu_id }
       : { subject: `${say(`jenis.${jenis}`)} ${kodeOf(perkara_id)}` }),
     due: answerDue(waktu),
     href: `/petugas/kasus/${perkara_id}`,
-  }))
+  }
 }

@@ -14,6 +14,13 @@ export interface ApprovalRequest {
   kode_kabkota: string
 }
 
+/** Has this officer had a part in what the request is about, so that another must confirm it? `sent` is its input. */
+export type BarsSecond = (
+  act: Act,
+  sent: Readonly<Record<string, unknown>>,
+  request: ApprovalRequest,
+) => Promise<boolean> | boolean
+
 /** Approval before an act whose `run` stores the request in a table of its own. Most acts need only `kedua`. */
 export interface Before {
   second: readonly [Peran, ...Peran[]]

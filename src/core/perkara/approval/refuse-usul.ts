@@ -5,7 +5,7 @@ import { Problem } from '../../../platform/lib/problem.ts'
 import { type AnyAct, defineOfficeAct, takersOf } from '../act.ts'
 import { Uuid } from '../fields.ts'
 import { endUsul, findUsul, lockUsul, proposeAct, type Usul } from './usul-store.ts'
-import { findRequests, listApprovals, mayConfirm, type Approval } from './requests.ts'
+import { findRequests, listApprovals, mayAnswerRequest, type Approval } from './requests.ts'
 
 export const Refusal = Type.String({ minLength: 3, maxLength: 500, pattern: '\\S' })
 
@@ -47,7 +47,7 @@ async function dropRequest(act: Act, approvals: readonly Approval[], usul_id: st
   const request = (await findRequests(act, approvals)).find((one) => one.usul_id === usul_id)
   if (!request) return null
   const { declared, isi, petugas_id, waktu, kode_kabkota, second } = request
-  if (petugas_id !== act.actor.petugas_id && !mayConfirm(act, request))
+  if (petugas_id !== act.actor.petugas_id && !mayAnswerRequest(act, request))
     throw new Problem('perkara.peran_lain', { peran: second[0] })
   if (!(await declared.approval?.drop(act, request))) throw new Problem('perkara.berubah')
   const input = { ...isi, peristiwa_id: usul_id, kode_kabkota }

@@ -5,6 +5,7 @@ import type { Peran } from '../steps.ts'
 import { findWaitingUsul } from './usul-store.ts'
 import type { ApprovalRequest } from './approval.ts'
 import { say } from '../../../platform/lib/language.ts'
+import { Problem } from '../../../platform/lib/problem.ts'
 import { createMemo } from '../../../platform/lib/memory/memoize.ts'
 
 /** An office act that needs two officers, with the roles of each. */
@@ -17,6 +18,8 @@ export interface Approval {
 export interface OpenRequest extends ApprovalRequest, Approval {
   /** A party has joined or left since, so that the first officer's role no longer counts. */
   isOutdated?: boolean
+  /** The act would refuse the reader as its second officer. */
+  isBarred?: boolean
   sebab_penolakan?: string | null
 }
 
@@ -56,7 +59,20 @@ export async function findRequests(act: Act, approvals: readonly Approval[]): Pr
     }
     for (const one of (await declared.approval?.find(act)) ?? []) requests.push({ ...one, ...approval })
   }
+  for (const one of requests) if (await isBarredFrom(act, one)) one.isBarred = true
   return requests.toSorted((a, b) => a.waktu.getTime() - b.waktu.getTime())
+}
+
+async function isBarredFrom(act: Act, request: OpenRequest): Promise<boolean> {
+  const { barsSecond } = request.declared
+  if (!barsSecond || !mayAnswerRequest(act, request)) return false
+  try {
+    return await barsSecond(act, { ...request.isi }, request)
+  } catch (error) {
+    // a request that the register has overtaken stays a task, to be refused
+    if (error instanceof Problem) return false
+    throw error
+  }
 }
 
 /** This officer's own that have lapsed. They are shown like refused ones. */
@@ -68,10 +84,17 @@ export async function findLapsedRequests(act: Act, approvals: readonly Approval[
   return requests
 }
 
+type Answered = Pick<OpenRequest, 'petugas_id' | 'second' | 'isOutdated' | 'isBarred'>
+
 /** May this officer be the second of the two? */
-export function mayConfirm(
+export function mayConfirm(act: Pick<Act, 'actor'>, request: Answered): boolean {
+  return mayAnswerRequest(act, request) && !request.isBarred && !act.actor.isUnconfirmed
+}
+
+/** Who has the second role reads a request and may refuse it, also where another must confirm it. */
+export function mayAnswerRequest(
   { actor }: Pick<Act, 'actor'>,
-  { petugas_id, second, isOutdated }: Pick<OpenRequest, 'petugas_id' | 'second' | 'isOutdated'>,
+  { petugas_id, second, isOutdated }: Answered,
 ): boolean {
   return petugas_id !== actor.petugas_id && second.some((peran) => peran === actor.peran) && !isOutdated
 }

@@ -1,6 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import type { Cell, Section } from '../../../core/perkara/look.ts'
+import type { Reader } from '../../../core/work/work.ts'
 import { findRecordBulk, mayOpen } from '../../../records/individu/public.ts'
 import {
   formatFinding,
@@ -15,12 +16,13 @@ import {
 const OFFICE: readonly string[] = ['verifikator', 'kepala_opd']
 const MOST = 100
 
-/** The findings that wait in this officer's region, each once. */
-export async function findWaitingFindings(act: Act): Promise<TindakLanjut[]> {
+/** The findings that wait in this officer's region, each once. An `owner` gets none that they found themselves. */
+export async function findWaitingFindings(act: Act, reader: Reader = 'supervisor'): Promise<TindakLanjut[]> {
   if (!OFFICE.includes(act.actor.peran)) return []
-  return onePerGroup(
-    await listWaiting(act, sql`t.kode_kabkota = any (${act.actor.kabkota.split(',')}::text[])`),
-  )
+  const all = await listWaiting(act, sql`t.kode_kabkota = any (${act.actor.kabkota.split(',')}::text[])`)
+  const own = reader === 'owner' ? all.filter(({ petugas_id }) => petugas_id === act.actor.petugas_id) : []
+  const barred = new Set(own.map(({ induk_id }) => induk_id))
+  return onePerGroup(all.filter(({ induk_id }) => !barred.has(induk_id)))
 }
 
 /** The verifikator's queue of findings. It names nobody. */
