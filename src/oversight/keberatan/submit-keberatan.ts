@@ -103,6 +103,21 @@ export const submitKeberatan = defineAct(keberatan, 'submitKeberatan', {
   },
 })
 
+/**
+ * The last day on which `submitKeberatan` takes an appeal against the decision of this case, YYYY-MM-DD; it may be over.
+ * Null: there is no such decision, or it has been contested. With `hidesSecrets` a secret appeal leaves no trace.
+ */
+export async function findKeberatanEnd(
+  act: Act,
+  decided: PerkaraRow,
+  hidesSecrets: boolean,
+): Promise<string | null> {
+  if (!(await findRemedy(act, decided))) return null
+  const earlier = await listEarlier(act, decided, null)
+  if (earlier.some(({ isHidden }) => !(isHidden && hidesSecrets))) return null
+  return findLastDay(act, decided.kode_kabkota, (await findTold(act, decided)) ?? act.now)
+}
+
 interface Earlier {
   perkara_id: string
   ulangan: number

@@ -30,7 +30,8 @@ const OBJECTOR: Audience = {
 /** The person objected to. Only an SMS tells them a status. */
 const SUBJECT: Audience = {
   ...person([]),
-  status: (status) => SHOWN_AS[status] ?? 'diputuskan',
+  // the text of `ditarik` speaks to whoever withdrew
+  status: (status) => (status === 'ditarik' ? undefined : SHOWN_AS[status]) ?? 'diputuskan',
   isKnown: () => true,
   hidesStatus: true,
 }
@@ -62,7 +63,7 @@ function listParagraphs(
   const { alasan_sanggahan, jawab_sampai } = rinci
   const isOpen = forms.some(({ tindakan }) => tindakan === 'answerSanggahan')
   const list: Paragraph[] = [
-    { style: 'lead', texts: ['sanggah.kasus.tidakBerubah'] },
+    ...(isOpen ? [{ style: 'lead', texts: ['sanggah.kasus.tidakBerubah'] } as const] : []),
     { style: 'heading', texts: ['sanggah.kasus.mengapa'] },
     { texts: [`alasan_sanggahan.${alasan_sanggahan}`] },
   ]

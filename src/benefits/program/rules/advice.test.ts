@@ -19,7 +19,7 @@ function everyChange({ individu, keluarga, anggota }: Known): Change[] {
   ]
   return rows.flatMap(([subject, row]) =>
     Object.entries(FACTS[subject]).flatMap(([name, { nasihat }]) =>
-      (nasihat?.nilai ?? []).map((value) => ({ row, name, value, alasan: '' })),
+      nasihat ? { row, name, alasan: '' } : [],
     ),
   )
 }
@@ -40,21 +40,18 @@ test('property: the advice puts them into the running, and no single change woul
     }),
     { numRuns: 1_000, seed: 1 },
   )
-  for (const one of ['PKH 1', 'PKH 2', 'BPNT 2', 'PIP 1', 'PBI 1', 'BLT_DESA 1'])
-    assert.ok(seen.has(one), one)
+  for (const one of ['PKH 1', 'PKH 2', 'BPNT 2', 'PBI 1', 'BLT_DESA 1']) assert.ok(seen.has(one), one)
 })
 
-test('advice is about what people can have recorded: never age, health, rank, or who lives together', () => {
+test('advice is about what people can do: never age, health, school, home, rank, or who lives together', () => {
   const advised = (['individu', 'keluarga', 'hunian'] as const).flatMap((subject) =>
     Object.entries(FACTS[subject]).flatMap(([name, { nasihat }]) => (nasihat ? `${subject}.${name}` : [])),
   )
   assert.deepEqual(advised, [
-    ...['individu.terdaftar', 'individu.usulan_lolos', 'individu.nik_sah', 'individu.jenjang_sekolah'],
-    ...[
-      'keluarga.terdaftar',
-      'keluarga.nik_sah',
-      'hunian.tanpa_tempat_tinggal',
-      'hunian.kepala_tidak_bekerja',
-    ],
+    'individu.terdaftar',
+    'individu.usulan_lolos',
+    'individu.nik_sah',
+    'keluarga.terdaftar',
+    'keluarga.nik_sah',
   ])
 })

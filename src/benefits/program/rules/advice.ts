@@ -4,12 +4,11 @@ import { factsIn } from '../../../core/aturan/rules/facts-in.ts'
 import type { Known, Row } from '../../../core/aturan/rules/judge.ts'
 import type { Program } from '../../../core/aturan/program.ts'
 
-/** What somebody can have recorded about themselves or their home. */
+/** A fact that somebody can make true. */
 export interface Change {
-  /** The person, family or dwelling that it is about, as it stands in Known. */
+  /** The person or family that it is about, as it stands in Known. */
   row: Row
   name: string
-  value: boolean | string
   /** The reason whose text says what to do (alasan.ts). */
   alasan: string
 }
@@ -19,7 +18,7 @@ const MOST = 2
 
 /**
  * The fewest changes that would put a person or family into the running, by the programme's own rules. Only facts with `nasihat`
- * (facts.ts) may change: nobody is told to be older, to have a disability, or to live apart. Empty: they are in the running already, or
+ * (facts.ts) may change: nobody is told to be older, to go to school, or to have no home. Empty: they are in the running already, or
  * nothing that they can do is enough.
  */
 export function findAdvice(program: Program, known: Known, kode_desa: string): readonly Change[] {
@@ -50,10 +49,9 @@ function possibleChanges(program: Program, known: Known): Change[] {
   }
   const asked = new Map(factsIn(program).map((one) => [`${one.subject}.${one.name}`, one]))
   return [...asked.values()].flatMap(({ subject, name }) => {
-    const { nilai = [], alasan = '' } = FACTS[subject][name]?.nasihat ?? {}
-    return rowsOf[subject].flatMap((row) =>
-      nilai.filter((value) => row[name] !== value).map((value) => ({ row, name, value, alasan })),
-    )
+    const alasan = FACTS[subject][name]?.nasihat
+    if (alasan === undefined) return []
+    return rowsOf[subject].filter((row) => row[name] !== true).map((row) => ({ row, name, alasan }))
   })
 }
 
@@ -61,9 +59,7 @@ function possibleChanges(program: Program, known: Known): Change[] {
 export function withChanges(known: Known, changes: readonly Change[]): Known {
   const change = (row: Row): Row => {
     const own = changes.filter((one) => one.row === row)
-    return own.length === 0
-      ? row
-      : { ...row, ...Object.fromEntries(own.map(({ name, value }) => [name, value])) }
+    return own.length === 0 ? row : { ...row, ...Object.fromEntries(own.map(({ name }) => [name, true])) }
   }
   return {
     ...(known.individu && { individu: change(known.individu) }),

@@ -8,7 +8,7 @@ import type { PageContext } from '../../../platform/web/page.tsx'
 import { addressOf, wordsIn } from '../../../platform/lib/words/words.ts'
 import { Voice } from '../help/voice.tsx'
 import { wordsOfAct } from './words/act-words.ts'
-import type { HolderForm } from './own-case.ts'
+import { ANSWER_ACTS, type HolderForm } from './own-case.ts'
 import { sayProgram } from '../../../core/aturan/program-name.ts'
 import { readOutActs } from './read/read-out-case.ts'
 import { TicketOpenings } from './sections/ticket-section.tsx'
@@ -75,11 +75,11 @@ export function ReplyForms(props: ActionsProps) {
 }
 
 function isReply({ tindakan }: HolderForm): boolean {
-  return tindakan === 'submitKeberatan' || tindakan === 'answerKelayakan' || tindakan === 'answerPbi'
+  return tindakan === 'submitKeberatan' || ANSWER_ACTS.includes(tindakan)
 }
 
 /** Forms that are open from the start, because somebody is waiting for this answer. */
-const URGENT = ['completeUsulan', 'answerSanggahan', 'answerKelayakan']
+const URGENT = ['completeUsulan', ...ANSWER_ACTS]
 const APPEALS = ['submitKeberatan', 'contestAid']
 
 /** A form that stands under one programme, and so does not ask which. */

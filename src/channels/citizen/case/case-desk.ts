@@ -23,6 +23,7 @@ import { type Holder, holderActor } from '../../../administration/akses/ticket/h
 import { giveOwnSurat } from '../../../administration/akses/ticket/own-surat.ts'
 import type { NewFoto } from '../../../core/foto/read-foto.ts'
 import type { OwnCase } from './own-case.ts'
+import { readMissingReports } from './aid/missing-reports.ts'
 import { readHandover } from './aid/read-handover.ts'
 import { changeNeeds, type NeedsFault, type TypedNeeds } from './needs/change-needs.ts'
 import { readOwnNeeds } from './needs/own-needs.ts'
@@ -142,9 +143,11 @@ async function readPage(
     ...(await readPelayananPart(act, perkara, known)),
   }
   if (holder.key) return { ...page, isUnderKey: true }
+  const keyed = own.access ? await findKeyedCases(act, perkara, holder, own.access) : []
   return {
     ...page,
-    keyed: own.access ? await findKeyedCases(act, perkara, holder, own.access) : [],
+    keyed,
+    missing: await readMissingReports(act, keyed),
     logged: holder.sebagai === 'pembuat' ? await findLogReceipt(act, holder.tiket) : null,
     ticket: await readTicketUse(act, holder, isOpening),
   }

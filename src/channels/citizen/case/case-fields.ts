@@ -1,6 +1,7 @@
 import { Type } from 'typebox'
 import { readTiket } from '../../../platform/lib/codes/crockford.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
+import { MAX_REPORT, ReportBody } from './report-matter.ts'
 import { CARA_SURAT } from './surat-pages.tsx'
 import { ROUND_FIELD } from '../../../platform/http/round.ts'
 import type { TicketPin } from '../../../administration/akses/ticket/holder.ts'
@@ -22,6 +23,9 @@ export const KeyBody = Type.Object({
   urusan: Type.Optional(Uuid),
   laporan: Type.Optional(Uuid),
   rahasia: Type.Optional(Type.String({ maxLength: 200 })),
+  /** The button's report once more, in case it was not filed because it repeats an open one. */
+  ...Type.Partial(Type.Pick(ReportBody, ['id', 'kolom', 'program'])).properties,
+  isi: Type.Optional(Type.String({ maxLength: MAX_REPORT })),
 })
 
 /** The letter of the person, and what its page asks for. */

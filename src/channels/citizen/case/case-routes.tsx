@@ -41,7 +41,7 @@ import { addFotoRoute, type FotoForm } from './photo-route.ts'
 import { readFoto } from '../../../core/foto/read-foto.ts'
 import { shownOf } from './sections/proof-section.tsx'
 import { hasSheet, RujukanPage } from './referral-sheet.tsx'
-import { ReportBody } from './report-matter.ts'
+import { ReportBody, type TypedReport } from './report-matter.ts'
 import { SuratPage } from './surat-pages.tsx'
 import type { TicketLock } from './access/ticket-lock.ts'
 import { isBeforeExit, readRound } from '../../../platform/http/round.ts'
@@ -221,7 +221,7 @@ export class CasePages {
   async openUnderKey(
     request: FastifyRequest,
     reply: FastifyReply,
-    { sesi, urusan, laporan, rahasia }: Static<typeof KeyBody>,
+    { sesi, urusan, laporan, rahasia, id, isi, ...about }: Static<typeof KeyBody>,
   ): Promise<FastifyReply> {
     const opened = await this.#open(request, reply, sesi)
     if (opened === null) return reply
@@ -231,8 +231,9 @@ export class CasePages {
     const secret = rahasia?.replace(/[\s-]/g, '') ?? key.secret
     if (laporan) {
       const isFit = secret !== undefined && isPin(secret) && secret !== home.ticket.pin
-      const isDone = isFit && (await desk.lockReport(key, laporan, secret))
-      return this.#show(request, reply, home, { secret: { isDone, laporan } })
+      const typed = id && isi ? { ...about, id, isi } : undefined
+      const isDone = isFit && (await this.#lockReport(opened.holder, laporan, secret, typed))
+      return this.#show(request, reply, home, { secret: { isDone, laporan, typed } })
     }
     const { subject, cases } = await desk.listKeyed({ ...key, secret })
     const isGuess = rahasia !== undefined
@@ -245,6 +246,16 @@ export class CasePages {
       holder,
       ticket: { ...home.ticket, secret, urusan: holder.perkara_id },
     })
+  }
+
+  /** A repeated report was not filed. It is now, unless this secret number opens the first: its sender may be somebody else. */
+  async #lockReport(holder: Holder, laporan: string, secret: string, typed?: TypedReport): Promise<boolean> {
+    const { desk } = this.#deps
+    const key = { ...(holder.key ?? holder), secret }
+    if (await desk.lockReport(key, laporan, secret)) return true
+    const sent = typed && (await desk.report(holder.key ? { ...holder, key } : key, typed))
+    const { cases } = await desk.listKeyed(key)
+    return cases.some((one) => one.isUnlocked && one.holder.perkara_id === sent?.perkara_id)
   }
 
   /** What a recipient says about their aid. */

@@ -6,9 +6,16 @@ import { caseWeb } from '../../../../test/support/citizen/case-web.ts'
 import { createCase, holderOf, WELL_OFF, WORDS } from '../../../../test/support/cases.ts'
 import { createRecipient, examine, propose, take } from '../../../../test/support/aid/kelayakan.ts'
 import { createInsured, proposeEnd } from '../../../../test/support/aid/pbi.ts'
-import { walk, wayTo } from '../../../../test/support/acts/walk.ts'
+import { actorFor, walk, wayTo } from '../../../../test/support/acts/walk.ts'
 import { createTestDatabase, type TestDatabase } from '../../../../test/support/database.ts'
-import { act, actor, createRegency, DESA, type Regency } from '../../../../test/support/regency.ts'
+import {
+  act,
+  actor,
+  createCitizen,
+  createRegency,
+  DESA,
+  type Regency,
+} from '../../../../test/support/regency.ts'
 import { decideKeberatan, reviewKeberatan } from '../../../oversight/keberatan/decide-keberatan.ts'
 import { stopKelayakan } from '../../../benefits/kelayakan/end-kelayakan.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
@@ -19,6 +26,10 @@ import { releasePlaces } from '../../../benefits/pbi/tempat.ts'
 import { submitPengaduan } from '../../../oversight/pengaduan/submit-pengaduan.ts'
 import type { Step } from '../../../core/perkara/steps.ts'
 import { givePin } from '../../../administration/loket/give-pin.ts'
+import { objectTo } from '../../../../test/support/citizen/sanggahan.ts'
+import { wordsOf } from '../../../../test/support/pages/small-office.ts'
+import { askAnswer } from '../../../oversight/sanggahan/answer-sanggahan.ts'
+import { sanggahan } from '../../../oversight/sanggahan/steps.ts'
 
 let testDb: TestDatabase
 let regency: Regency
@@ -76,6 +87,7 @@ test('an appeal can be withdrawn on that page; when it is refused, the page says
   )
   const { body } = await openCase(app, kasus)
   assert.match(body, /Sertipikat rumah atas nama Anda/)
+  assert.doesNotMatch(body, /ajukan keberatan/i)
   assert.ok(!actsOn(body).includes('submitKeberatan'))
 })
 
@@ -106,16 +118,13 @@ test('a reader who complained sees the answer, and can ask once for a second loo
 test('who lost health insurance answers, appeals or asks again on the page of the same ticket', async () => {
   const warga = await createInsured(regency, 'Bu Ratih')
   const id = await proposeEnd(regency, warga)
-  const ticket = await act(regency, 'rina', async (a) => {
-    const { rows } = await testDb.owner.query('select tiket from tiket where perkara_id = $1', [id])
-    return givePin.run(a, { peristiwa_id: id, tiket: rows[0].tiket }, null)
-  })
-  assert.ok(ticket)
+  const ticket = await getPin(id)
   const { body, press } = await openCase(app, ticket)
   assert.match(body, /Masih aktif, diusulkan berhenti[\s\S]*14 hari/)
   assert.match(body, new RegExp(WORDS))
   const answered = await press('answerPbi', { kata: 'Mobil itu milik tetangga.' })
   assert.match(answered.body, new RegExp(WORDS), 'the officer’s words stay')
+  assert.match(answered.body, /Jawaban Anda:<\/strong> Mobil itu milik tetangga/)
   await walk(regency, pbi, id, wayTo(pbi, 'penghapusan_diusulkan', ended))
   await act(regency, 'sistem', (a) => releasePlaces(a, '3201', [warga.individu_id]))
   const after = await openCase(app, ticket)
@@ -129,17 +138,47 @@ test('who lost health insurance answers, appeals or asks again on the page of th
   assert.ok(!actsOn(again.body).includes('startReaktivasi'))
 })
 
+test('who is insured again is not offered to ask for it', async () => {
+  const id = await proposeEnd(regency, await createInsured(regency, 'Bu Dijamin'))
+  await walk(regency, pbi, id, wayTo(pbi, 'penghapusan_diusulkan', ended))
+  const { body } = await openCase(app, await getPin(id))
+  assert.match(body, /Sudah berakhir/)
+  assert.ok(!actsOn(body).includes('startReaktivasi'))
+})
+
+async function getPin(id: string): Promise<{ tiket: string; pin: string }> {
+  const { rows } = await testDb.owner.query('select tiket from tiket where perkara_id = $1', [id])
+  const given = await act(regency, 'rina', (a) =>
+    givePin.run(a, { peristiwa_id: id, tiket: rows[0].tiket }, null),
+  )
+  return given ?? assert.fail()
+}
+
+test('who is objected to answers right below the reason, and reads her words as her own', async () => {
+  await createCitizen(regency, 'Bu Disanggah')
+  const perkara_id = uuidFrom('sanggahan', 'Bu Disanggah')
+  await objectTo(regency, 'Bu Disanggah', { perkara_id, alasan: 'aset' })
+  const asked = sanggahan.steps.find(({ tindakan }) => tindakan === 'askAnswer') ?? assert.fail()
+  await walk(regency, sanggahan, perkara_id, wayTo(sanggahan, 'diajukan', asked))
+  const [made] = await act(regency, actorFor(sanggahan, asked.peran, asked.kelas), (a) =>
+    askAnswer.take(a, [{ perkara_id, peristiwa_id: uuidFrom(perkara_id, 'tanya'), ke: 'menunggu_jawaban' }]),
+  )
+  const { body, press } = await openCase(app, made?.hasil ?? assert.fail())
+  assert.match(wordsOf({ body }), /lisan di kantor desa\. Tulis jawaban Anda/)
+  const answered = wordsOf(await press('answerSanggahan', { kata: ISI }))
+  assert.match(answered, /Jawaban Anda: Rumah itu bukan milik saya/)
+  assert.doesNotMatch(answered, /Penjelasan petugas/)
+})
+
 test('who may stay reads that their aid goes on, and no longer why they might have to leave', async () => {
   await createRecipient(regency, 'Bu Menang')
   const id = await examine(regency, 'Bu Menang')
   await propose(regency, id)
-  const ticket = await act(regency, 'rina', async (a) => {
-    const { rows } = await testDb.owner.query('select tiket from tiket where perkara_id = $1', [id])
-    return givePin.run(a, { peristiwa_id: id, tiket: rows[0].tiket }, null)
-  })
-  assert.ok(ticket)
+  const ticket = await getPin(id)
   const why = new RegExp(WELL_OFF.kata)
-  assert.match((await openCase(app, ticket)).body, why)
+  const answered = await (await openCase(app, ticket)).press('answerKelayakan', { kata: ISI })
+  assert.match(answered.body, why)
+  assert.match(wordsOf(answered), /Jawaban Anda: Rumah itu bukan milik saya/)
   await take(regency, id, 'budi', stopKelayakan, {})
   const { body } = await openCase(app, ticket)
   assert.match(body, /Hak Anda tidak berubah/)

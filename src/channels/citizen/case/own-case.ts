@@ -26,6 +26,7 @@ import type { Recorded } from './aid/read-recorded.ts'
 import type { ShownLocal } from './aid/read-local-aid.ts'
 import type { Access } from '../../../administration/akses/ticket/access.ts'
 import type { KeyedCase } from '../../../administration/akses/ticket/under-key.ts'
+import type { MissingReport } from './aid/missing-reports.ts'
 import type { OwnHandover } from './aid/read-handover.ts'
 import type { OwnNeeds } from './needs/own-needs.ts'
 import type { TicketUse } from '../../../core/perkara/citizen/ticket-use.ts'
@@ -73,6 +74,8 @@ export interface OwnCase {
   criterion?: Criterion | null
   /** What an officer wrote for this person with the last step: the reason, or what is missing. */
   words: string | null
+  /** The person's newest answer in a matter that somebody else began. */
+  reply?: string | null | undefined
   /** There is a reason, which this key does not read. */
   isReasonClosed?: boolean
   /** The newest appeal against a decision of this case, or the complaint that an objection was changed into. */
@@ -99,6 +102,8 @@ export interface OwnCase {
   /** An erased case has none. */
   access?: Access
   keyed?: readonly KeyedCase[]
+  /** Those of them that say "I did not get this", newest first. */
+  missing?: readonly MissingReport[]
   /** It was opened from the page of another ticket. */
   isUnderKey?: boolean
   /** On a ticket that an officer gave to somebody for their own data. */
@@ -195,6 +200,8 @@ export interface Stop {
   alasan: string | null
   words: string | null
   waktu: Date | null
+  /** The review that stopped it is the reader's own, and can still be contested. */
+  mayContest?: boolean
 }
 
 /** Who can owe a family the next step. */
@@ -240,6 +247,20 @@ export interface HolderForm {
   /** The status after the act. */
   ke?: string
   fields: TProperties
+}
+
+/** The acts by which the person answers in a matter that somebody else began. Their text is hers, and no officer's. */
+export const ANSWER_ACTS: readonly string[] = ['answerSanggahan', 'answerKelayakan', 'answerPbi']
+
+export function offersKeberatan({ forms }: Pick<OwnCase, 'forms'>): boolean {
+  return forms.some(({ tindakan }) => tindakan === 'submitKeberatan')
+}
+
+/** The month's refusal of this programme can be contested. */
+export function offersContestOf({ forms }: Pick<OwnCase, 'forms'>, program: string): boolean {
+  const offered: { enum?: readonly string[] } =
+    forms.find(({ tindakan }) => tindakan === 'contestAid')?.fields['program'] ?? {}
+  return offered.enum?.includes(program) ?? false
 }
 
 /** Statuses before the regent signs the letter. */

@@ -18,13 +18,15 @@ import { requestPerubahan } from '../../../records/perubahan/submit-perubahan.ts
 import { type Holder, holderActor } from '../../../administration/akses/ticket/holder.ts'
 import type { OwnCase } from './own-case.ts'
 import { isAskerKnown } from '../../../administration/akses/ticket/own-surat.ts'
-import { fileUnderKey } from '../../../administration/akses/ticket/under-key.ts'
+import { fileUnderKey, findKeyedCases } from '../../../administration/akses/ticket/under-key.ts'
 import { sayProgram } from '../../../core/aturan/program-name.ts'
 import { findAwaited } from '../../../core/penduduk/awaited.ts'
 import { isDisputed } from '../../../core/penduduk/kematian/bantahan-kematian.ts'
-import type { Access } from '../../../administration/akses/ticket/access.ts'
+import { type Access, readAccess } from '../../../administration/akses/ticket/access.ts'
 import type { IndividuVersi } from '../../../core/penduduk/individu.ts'
 import type { Pengusul } from '../../../core/perkara/citizen/tiket.ts'
+import { isFromButton } from '../../../records/perubahan/from-button.ts'
+import { findSameReports, type SaidMissing } from './aid/missing-reports.ts'
 import type { ShownLocal } from './aid/read-local-aid.ts'
 import { sayLocalName } from './words/summary-words.ts'
 
@@ -93,7 +95,8 @@ export interface SentReport {
 }
 
 /**
- * Begins a correction about the person of the holder's case, under the holder's key.
+ * Begins a correction about the person of the holder's case, under the holder's key. A button or an SMS that repeats an
+ * open report begins none.
  * Null when what was typed is not enough. Problem perkara.langkah_salah: this holder may not report.
  */
 export async function reportMatter(
@@ -113,6 +116,14 @@ export async function reportMatter(
   const { fakta, access, pengusul, local } = await runAct(deps, holderActor(holder), async (act) =>
     readSender(act, holder, await readOwn(act), program),
   )
+  const key = holder.key ?? holder
+  const needsSecret = !access.isPrivate && key.secret === undefined
+  if (kanal === 'sms' || isFromButton({ benar, ...(program && { program }) })) {
+    const said = { individu_id: fakta.individu_id, program, benar }
+    const first = await runAct(deps, holderActor(key), (act) => findFirstReport(act, key, said, needsSecret))
+    // whoever else holds the key gets the receipt of a new report, and not the id of hers
+    if (first) return { perkara_id: needsSecret ? perkara_id : first, needsSecret }
+  }
   const wish = {
     perkara_id,
     individu_id: fakta.individu_id,
@@ -135,10 +146,26 @@ export async function reportMatter(
     if (!receipt) return null
     const about = { perkara_id, individu_id: fakta.individu_id, kode_kabkota: holder.kode_kabkota }
     if (cara_terima) await askHandover(act, about, cara_terima, access.reach === 'person')
-    const key = holder.key ?? holder
     await fileUnderKey(act, receipt.tiket, key, access)
-    return { perkara_id, needsSecret: !access.isPrivate && key.secret === undefined }
+    return { perkara_id, needsSecret }
   })
+}
+
+/**
+ * The open report that makes this one needless. A sender who will read the answer must be able to read that report: otherwise
+ * a report that did not appear would tell her of somebody else's.
+ */
+async function findFirstReport(
+  act: Act,
+  key: Holder,
+  said: SaidMissing,
+  readsNothing: boolean,
+): Promise<string | undefined> {
+  const same = await findSameReports(act, key.kode_kabkota, said)
+  if (readsNothing || same.length === 0) return same[0]
+  const root = await getRow(act, key.akar_id)
+  const keyed = await findKeyedCases(act, root, key, await readAccess(act, root, key))
+  return same.find((id) => keyed.some(({ holder }) => holder.perkara_id === id))
 }
 
 function isEnough({ kolom, isi, cara_terima }: TypedReport): boolean {

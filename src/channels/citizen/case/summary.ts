@@ -3,7 +3,16 @@ import { namesProgram } from '../../../intake/usulan/public.ts'
 import { endOfDate, lastOf } from '../../../core/periode/wib.ts'
 import type { Due } from '../../../core/perkara/read-due.ts'
 import { type Account, isCashPayment, openAccount, openLocalAccount } from './aid/account.ts'
-import type { AidPart, OwnCase, Party, ShownAid, Stop, Turn } from './own-case.ts'
+import {
+  type AidPart,
+  offersContestOf,
+  offersKeberatan,
+  type OwnCase,
+  type Party,
+  type ShownAid,
+  type Stop,
+  type Turn,
+} from './own-case.ts'
 import type { ShownLocal } from './aid/read-local-aid.ts'
 
 /** The first screen of "Bantuan saya", and its SMS. */
@@ -96,13 +105,12 @@ function chooseNext(own: OwnCase, given: readonly Account[], held: readonly Paym
     own.bantuan?.list.some(({ alasan }) => alasan === 'program.menunggu_desil')
   const party = own.luar?.includes('kementerian') ? 'dinas' : 'kementerian'
   const rank = needsRank && rankDue ? ({ about: 'rank', party, ...rankDue } as const) : null
-  const mayContest = own.forms.some(({ tindakan }) => tindakan === 'submitKeberatan')
   const missing = findMissing(own)
   const isStopped = stops.some(({ program }) => program === missing?.aid.program.program)
   const ranked: (Next | false | null | undefined)[] = [
     cases.find((one) => one.party === 'anda'),
     cases.find(({ isHere }) => isHere),
-    mayContest && contestUntil !== null && { about: 'appeal', until: contestUntil },
+    offersKeberatan(own) && contestUntil !== null && { about: 'appeal', until: contestUntil },
     rank?.isLate && held.length === 0 && rank,
     // a request of theirs may be the answer to a held payment
     cases.find(({ isOwn }) => isOwn),
@@ -144,12 +152,10 @@ function findMissing({ saya, access, bantuan, forms }: OwnCase): Extract<Next, {
     missing.find(({ program, decided }) => decided && !program.isPersonal) ??
     missing.find(({ program }) => !program.isPersonal)
   if (!aid) return null
-  const offered: { enum?: readonly string[] } =
-    forms.find(({ tindakan }) => tindakan === 'contestAid')?.fields['program'] ?? {}
   return {
     about: 'program',
     aid,
-    until: offered.enum?.includes(aid.program.program) ? bantuan.contestUntil : null,
+    until: offersContestOf({ forms }, aid.program.program) ? bantuan.contestUntil : null,
   }
 }
 

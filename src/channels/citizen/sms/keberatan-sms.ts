@@ -7,7 +7,7 @@ import { nameOfProgram } from '../../../core/aturan/load-programs.ts'
 import { isRefused } from '../../../oversight/keberatan/contest-aid.ts'
 import type { CaseDesk } from '../case/case-desk.ts'
 import type { Holder } from '../../../administration/akses/ticket/holder.ts'
-import type { OwnCase } from '../case/own-case.ts'
+import { offersKeberatan, type OwnCase } from '../case/own-case.ts'
 import { sayAlasan, saySyarat } from '../case/words/reason-words.ts'
 import type { TicketLock } from '../case/access/ticket-lock.ts'
 import type { Reply, Talk } from './contest-sms.ts'
@@ -128,7 +128,7 @@ async function open(deps: KeberatanDeps, talk: Talk, draft: KeberatanDraft, text
   if (!holder) return { jawab: sms.tidakCocok, draft }
   const [refused, own] = await findRefused(deps, holder)
   if (own.outside) return { jawab: sms.desaLuar, draft: null }
-  const isDecided = mayContest(own)
+  const isDecided = offersKeberatan(own)
   const hasOwnDecision = isDecided || own.reason !== null || own.related !== null
   if (own.access?.isCard && (own.saya ?? own.bantuan) && !hasOwnDecision)
     return { jawab: wordsIn(talk.bahasa).saya.sms.kartu, draft: null }
@@ -146,16 +146,12 @@ async function open(deps: KeberatanDeps, talk: Talk, draft: KeberatanDraft, text
 /** A family has one key, so the decision that it means may be that of another case on its receipt. */
 async function findRefused({ desk }: KeberatanDeps, key: Holder): Promise<[Holder, OwnCase]> {
   const own = await desk.read(key, true)
-  const others = mayContest(own) ? [] : (own.keyed ?? []).filter(({ isReport }) => !isReport)
+  const others = offersKeberatan(own) ? [] : (own.keyed ?? []).filter(({ isReport }) => !isReport)
   for (const { holder } of others) {
     const other = await desk.read(holder)
-    if (mayContest(other)) return [holder, other]
+    if (offersKeberatan(other)) return [holder, other]
   }
   return [key, own]
-}
-
-function mayContest({ forms }: OwnCase): boolean {
-  return forms.some(({ tindakan }) => tindakan === 'submitKeberatan')
 }
 
 function splitTicket(text: string): { tiket: string; pin: string; rest: string } | null {

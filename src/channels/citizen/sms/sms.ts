@@ -7,7 +7,8 @@ import { type Bahasa, fill, findText, wordsIn } from '../../../platform/lib/word
 import type { VillageSearch } from '../../../core/wilayah/village-search.ts'
 import type { Need } from '../../../core/form/need-question.ts'
 import type { CheckAnswer } from '../check/check.ts'
-import type { OwnCase } from '../case/own-case.ts'
+import { invitesKeberatan } from '../../../core/aturan/invites-keberatan.ts'
+import { offersKeberatan, type OwnCase } from '../case/own-case.ts'
 import { askForPerson, type CallBack, hidePin } from './call-back-sms.ts'
 import type { ContestDraft } from './contest-sms.ts'
 import { answerIsian, beginIsian, hasAnswers, type SmsDraft } from './isian-sms.ts'
@@ -267,7 +268,7 @@ export function sayStatus(
   bahasa: Bahasa,
   own:
     | (Pick<OwnCase, 'jenis' | 'status'> &
-        Partial<Pick<OwnCase, 'due' | 'isLate' | 'outside' | 'recorded' | 'related' | 'part'>>)
+        Partial<Pick<OwnCase, 'due' | 'isLate' | 'outside' | 'recorded' | 'related' | 'part' | 'forms'>>)
     | null,
 ): string {
   const { sms } = wordsIn(bahasa)
@@ -284,6 +285,9 @@ export function sayStatus(
   const { smsTexts } = pageOf(own.jenis)
   const short = smsTexts === undefined ? undefined : findText(bahasa, `${smsTexts}.${own.status}`)
   const { nama, berikutnya } = wordsOfStatus(bahasa, own)
+  const { forms } = own
+  if (forms && !offersKeberatan({ forms }) && invitesKeberatan(wordsOfStatus('id', own).berikutnya))
+    return toGsm7(`${nama}. ${wordsIn(bahasa).kasus.tanpaKeberatan}`)
   const text = short ?? toGsm7(`${nama}. ${berikutnya}`)
   const { tenggatSingkat, terlambat } = wordsIn(bahasa).kasus.perkara
   const due = own.isLate

@@ -35,8 +35,8 @@ export type Waiting = keyof typeof WAITING
 interface Known {
   /** The worklist that opens while the fact is missing. Without one it is never missing. */
   menunggu?: Waiting
-  /** The person can have it recorded: the values that they may have, and the reason (alasan.ts) whose text says how. */
-  nasihat?: { nilai: readonly (boolean | string)[]; alasan: string }
+  /** The person can make it true, and the text of this reason (alasan.ts) says how. Never for how they live. */
+  nasihat?: string
   /** It may only rank people: what was not asked counts as no. */
   isForOrder?: true
 }
@@ -75,8 +75,8 @@ export type Fact = YesNo | Whole | Named | Listed
 export type FactType = Fact['type']
 
 const ANSWER = { type: 'bool', menunggu: 'menunggu_hunian' } as const
-const PROPOSE = { nilai: [true], alasan: 'program.belum_terdaftar' } as const
-const GET_NIK = { nilai: [true], alasan: 'program.menunggu_nik' } as const
+const PROPOSE = 'program.belum_terdaftar'
+const GET_NIK = 'program.menunggu_nik'
 
 export const FACTS: Readonly<Record<Subject, Readonly<Record<string, Fact>>>> = {
   // the person who is asked about; in a programme for families each living member in turn
@@ -140,7 +140,6 @@ export const FACTS: Readonly<Record<Subject, Readonly<Record<string, Fact>>>> = 
     jenjang_sekolah: {
       type: 'text',
       menunggu: 'menunggu_sekolah',
-      nasihat: { nilai: ['sd', 'smp', 'sma'], alasan: 'program.tidak_sekolah' },
       words: {
         sd: 'bersekolah di SD',
         smp: 'bersekolah di SMP',
@@ -220,13 +219,11 @@ export const FACTS: Readonly<Record<Subject, Readonly<Record<string, Fact>>>> = 
       ...ANSWER,
       ya: 'tidak punya tempat tinggal',
       tidak: 'punya tempat tinggal',
-      nasihat: { nilai: [true], alasan: 'program.menunggu_hunian' },
     },
     kepala_tidak_bekerja: {
       ...ANSWER,
       ya: 'kepala keluarga tidak bekerja',
       tidak: 'kepala keluarga bekerja',
-      nasihat: { nilai: [true], alasan: 'program.menunggu_pekerjaan' },
     },
     khawatir_makan: {
       ...ANSWER,

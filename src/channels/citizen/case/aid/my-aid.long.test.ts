@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto'
 import { after, test } from 'node:test'
 import { openCase } from '../../../../../test/support/browser.ts'
 import { caseWeb } from '../../../../../test/support/citizen/case-web.ts'
-import { createCase, handAtOffice } from '../../../../../test/support/cases.ts'
+import { createCase, handAtOffice, takeBare } from '../../../../../test/support/cases.ts'
 import { createSampleApp } from '../../../../../test/support/citizen/citizen-app.ts'
 import { createTestDatabase } from '../../../../../test/support/database.ts'
 import { storeEarlier } from '../../../../../test/support/aid/catatan-bantuan.ts'
@@ -27,10 +27,12 @@ import { readPaymentList } from '../../../../../test/support/aid/payment-list.ts
 import { mainOf, textOf } from '../../../../../test/support/pages/visitor.ts'
 import { recordKuota } from '../../../../benefits/penetapan/record-kuota.ts'
 import { changeIndividu } from '../../../../core/penduduk/change-individu.ts'
+import type { IndividuFakta } from '../../../../core/penduduk/individu.ts'
 import { uuidFrom } from '../../../../platform/lib/uuid.ts'
 import { openAkses } from '../../../../records/individu/akses.ts'
 import { issueKartu } from '../../../../records/individu/keluarga/kartu.ts'
 import { sealIndividu } from '../../../../records/individu/protection/seal-individu.ts'
+import { perubahan } from '../../../../records/perubahan/steps.ts'
 import { countSeptets, SMS_SEPTETS } from '../../sms/gateway/gsm7.ts'
 import type { Talk } from '../../sms/contest-sms.ts'
 import { startKeberatan } from '../../sms/keberatan-sms.ts'
@@ -86,7 +88,7 @@ async function join(nama: string, head: string, tanggal_lahir: string): Promise<
   await change(nama, { tanggal_lahir })
 }
 
-function change(nama: string, fakta: { nik: string } | { tanggal_lahir: string }) {
+function change(nama: string, fakta: Partial<IndividuFakta>) {
   const said = { individu_id: individuOf(nama), fakta, sumber: 'dukcapil', tanggal_sumber: '2026-11-01' }
   return act(regency, 'sistem', (a) => changeIndividu(a, said))
 }
@@ -418,6 +420,76 @@ test('"I did not get this" reaches a verifier with its programme and period, onc
   assert.deepEqual(months.toSorted(), ['November', 'September'])
 })
 
+const MISSING = {
+  kolom: 'pembayaran',
+  program: 'BPNT',
+  isi: 'Saya tidak menerima Sembako untuk November 2026.',
+}
+async function listReports(): Promise<string[]> {
+  const { rows } = await owner.query<{ perkara_id: string }>(
+    "select perkara_id from perkara where jalur = 'laporan_khusus' and individu_id = $1",
+    [individuOf('Bu Halimah')],
+  )
+  return rows.map(({ perkara_id }) => perkara_id)
+}
+
+test('her own key says that her report is being checked, then its answer, and takes it once', async () => {
+  const ticket = await ticketOf('Bu Halimah')
+  const before = await listReports()
+  const { reader, sesi } = await openCase(app, ticket)
+  for (const id of [randomUUID(), randomUUID()]) await reader.post('/kasus/lapor', { sesi, id, ...MISSING })
+  const [perkara_id = '', ...more] = (await listReports()).filter((one) => !before.includes(one))
+  assert.deepEqual(more, [])
+  const { body } = await openCase(app, ticket)
+  assert.match(summaryOf(body), /Laporan Anda tentang November 2026 sedang diperiksa/)
+  assert.ok(!body.includes(MISSING.isi))
+  assert.match(body, /value="Saya tidak menerima Sembako untuk September/)
+  const answer = { perkara_id, peristiwa_id: randomUUID(), ke: 'dijawab', kata: 'Uangnya ada di kantor pos.' }
+  await act(regency, 'budi', (a) => takeBare(a, perubahan, 'tracePerubahan', [answer]))
+  const after = await openCase(app, ticket)
+  assert.match(
+    summaryOf(after.body),
+    /November 2026 sudah selesai diperiksa\. Penjelasan petugas: Uangnya ada/,
+  )
+  assert.ok(!after.body.includes(MISSING.isi))
+})
+
+test('a card repeats no open report, and betrays none to whoever else presses its button', async () => {
+  const ids = { perkara_id: randomUUID(), peristiwa_id: randomUUID(), individu_id: individuOf('Bu Halimah') }
+  const [made] = await act(regency, 'rina', (a) => issueKartu.take(a, [{ ...ids, ke: 'diserahkan' }]))
+  const card = { tiket: made?.hasil?.tiket ?? '', pin: made?.hasil?.pin ?? '' }
+  const before = (await listReports()).length
+  // without the form that says when the card was opened
+  const read = (body: string): string =>
+    plain(
+      body
+        .split('<form')
+        .filter((one) => !one.includes('"changePin"'))
+        .join('<form'),
+    )
+  const untouched = read((await openCase(app, card)).body)
+  /** Returns what the sender reads, and how many cases there are then. */
+  const press = async (rahasia?: string): Promise<[string, number]> => {
+    const { reader, sesi } = await openCase(app, card)
+    const isi = 'Saya tidak menerima Sembako untuk Oktober 2026.'
+    const pages = [await reader.post('/kasus/lapor', { sesi, id: randomUUID(), ...MISSING, isi })]
+    const form = pages[0]?.body.split('<form').find((one) => one.includes('name="laporan"')) ?? ''
+    const hidden = [...form.matchAll(/type="hidden" name="([^"]+)" value="([^"]*)"/g)].map((one) =>
+      one.slice(1),
+    )
+    if (rahasia)
+      for (const fields of [Object.fromEntries(hidden), { sesi }])
+        pages.push(await reader.post('/kasus/urusan', { ...fields, rahasia }))
+    return [pages.map(({ body }) => read(body)).join(), (await listReports()).length - before]
+  }
+  const [first] = await press('820461')
+  assert.match(first, /Tersimpan.*Laporan penyaluran/)
+  assert.equal(read((await openCase(app, card)).body), untouched)
+  assert.equal((await press())[1], 1)
+  assert.deepEqual(await press('820461'), [first, 1])
+  assert.deepEqual(await press('730158'), [first, 2], 'another number may be the village’s')
+})
+
 test('after a decided month a card gives no reason, no sum of PKH and no appeal, also by SMS', async () => {
   const ids = { perkara_id: randomUUID(), peristiwa_id: randomUUID(), individu_id: individuOf('Bu Halimah') }
   const [made] = await act(regency, 'rina', (a) => issueKartu.take(a, [{ ...ids, ke: 'diserahkan' }]))
@@ -493,6 +565,35 @@ test('who is listed without PKH reads no approval, and first of all that her dec
   assert.match(plain(page), /Peringkat kesejahteraan keluarga Anda belum ada.*Alasannya sama dengan/)
   assert.match(plain(page), /Juga dengan tiket ini .*\(PKH\): Baru masuk daftar/)
   assert.doesNotMatch(page, /Tanyakan di kantor desa dengan tiket/)
+})
+
+test('a deaf woman is not told that no disability is on record, or to tell her school', async () => {
+  await createRecipient(regency, 'Bu Tuli')
+  await owner.query(
+    `insert into desil (keluarga_id, sumber, versi, tanggal, desil, kode_kabkota)
+     values ($1, 'DTSEN', '1', '2026-10-01', 1, '3201')`,
+    [uuidFrom('keluarga', 'Bu Tuli')],
+  )
+  const read = async (): Promise<string> =>
+    plain(cardOf((await openCase(app, await ticketOf('Bu Tuli'))).body, 'PKH'))
+  await change('Bu Tuli', {
+    nik: '3201014501060001',
+    tanggal_lahir: '2006-01-05',
+    disabilitas: ['mendengar'],
+  })
+  assert.match(await read(), /belum lengkap, misalnya seberapa berat\. Ini bukan penolakan\. Ceritakan/)
+  await change('Bu Tuli', { disabilitas_berat: false, pekerjaan: 19 })
+  assert.match(await read(), /keluarga Anda belum termasuk\. Beri tahu desa jika/)
+})
+
+test('who was visited and refused is not told to ask for a visit', async () => {
+  const { individu_id } = (await createCase(regency, 'Bu Ditemui', 'tidak_layak')).warga
+  const ids = { perkara_id: randomUUID(), peristiwa_id: randomUUID(), individu_id }
+  const [made] = await act(regency, 'budi', (a) =>
+    openAkses.take(a, [{ ...ids, ke: 'diserahkan', dikenal: 'KTP-nya dilihat.' }]),
+  )
+  const card = plain(cardOf((await openCase(app, made?.hasil ?? assert.fail())).body, 'PBI'))
+  assert.match(card, /Gratis, tanpa akun\. Dasar aturan/)
 })
 
 test('a regency on its own tells the same of a recorded recipient', async () => {

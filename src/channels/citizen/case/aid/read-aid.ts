@@ -1,6 +1,6 @@
 import type { Act } from '../../../../platform/audit/act.ts'
 import type { Audience } from '../../../../core/perkara/citizen/audience.ts'
-import type { Perkara } from '../../../../core/perkara/perkara-store.ts'
+import { getRow, type Perkara } from '../../../../core/perkara/perkara-store.ts'
 import { readSteps } from '../../../../core/perkara/read-steps.ts'
 import { dateOf, periodeOf } from '../../../../core/periode/wib.ts'
 import { findAskedPrograms, namesProgram, type Proposed } from '../../../../intake/usulan/public.ts'
@@ -18,6 +18,7 @@ import {
 import { type Aid, type FamilyAid, findAid, findAmountNotes } from '../../../../benefits/penetapan/public.ts'
 import { DTKS } from '../../../../core/kepesertaan/program-bantuan.ts'
 import { findContested, findLastDay, isRefused } from '../../../../oversight/keberatan/contest-aid.ts'
+import { findKeberatanEnd } from '../../../../oversight/keberatan/submit-keberatan.ts'
 import type { Holder } from '../../../../administration/akses/ticket/holder.ts'
 import { limitList, limitToCard } from '../access/limit-to-card.ts'
 import type { AidPart, MyAid, Stop } from '../own-case.ts'
@@ -219,11 +220,18 @@ async function findStops(act: Act, tie: Tie, holder: Holder, aid: AidPart | null
     if (own.includes(one)) {
       const steps = await readSteps(act, kelayakan, { ...one, kode_kabkota })
       const step = steps.findLast(({ alasan, ke }) => alasan !== null && STOPPED.includes(ke))
+      // a secret appeal is told only by its own ticket
+      const until = await findKeberatanEnd(
+        act,
+        await getRow(act, one.perkara_id),
+        one.akar_id !== holder.akar_id,
+      )
       stops.set(program, {
         program,
         alasan: step?.alasan ?? null,
         words: step?.kata ?? null,
         waktu: step?.waktu ?? null,
+        mayContest: until !== null && until >= dateOf(act.now),
       })
     } else if (missing.some((each) => each.program.program === program && !each.program.isPersonal))
       stops.set(program, { program, alasan: null, words: null, waktu: null })

@@ -5,7 +5,8 @@ import { isClosed } from '../../../../administration/akses/ticket/hide-reason.ts
 
 /** A key that the village may know reads no reason that the letters keep from the village. */
 export async function closeReason(act: Act, perkara: PerkaraRow, own: OwnCase): Promise<OwnCase> {
-  if (!own.access?.hidesReason || (own.reason === null && own.words === null)) return own
+  const hasReason = own.reason !== null || own.words !== null
+  if (!own.access?.hidesReason || !(hasReason || own.reply)) return own
   if (!(await isClosed(act, perkara))) return own
-  return { ...own, reason: null, criterion: null, words: null, isReasonClosed: true }
+  return { ...own, reason: null, criterion: null, words: null, reply: null, isReasonClosed: hasReason }
 }

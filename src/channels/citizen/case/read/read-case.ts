@@ -10,14 +10,14 @@ import { getSubjectKey } from '../../../../platform/keys/keys-store.ts'
 import { currentKantor, type Kantor } from '../../../../core/petugas/kantor-store.ts'
 import { dateOf, periodeOf } from '../../../../core/periode/wib.ts'
 import { isDead } from '../../../../core/penduduk/kematian/record-kematian.ts'
-import { findLastDay } from '../../../../oversight/keberatan/contest-aid.ts'
+import { findKeberatanEnd } from '../../../../oversight/keberatan/submit-keberatan.ts'
 import { findRemedy } from '../../../../oversight/keberatan/grant-keberatan.ts'
 import { type Contest, readContest } from '../../../../oversight/keberatan/read-contest.ts'
 import { findAlasan } from '../../../../core/aturan/find-alasan.ts'
 import { findCriterion } from '../../../../benefits/program/public.ts'
 import type { Usulan } from '../../../../intake/usulan/public.ts'
 import type { Holder } from '../../../../administration/akses/ticket/holder.ts'
-import { contestForm, formsOf, type OwnCase, type Related } from '../own-case.ts'
+import { ANSWER_ACTS, contestForm, formsOf, type OwnCase, type Related } from '../own-case.ts'
 import { hasSurat } from '../../../../administration/akses/ticket/own-surat.ts'
 import { readDue } from '../../../../core/perkara/read-due.ts'
 import { readOpenings } from './read-openings.ts'
@@ -34,8 +34,8 @@ import { type Audience, audienceOf, relationOf } from '../../../../core/perkara/
 import { citeAt } from '../../../../core/periode/law.ts'
 import { type Access, readAccess } from '../../../../administration/akses/ticket/access.ts'
 import { IS_SECRET } from '../../../../core/perkara/secret.ts'
+import { dropRefusedForms } from './drop-refused-forms.ts'
 import { closeReason } from './close-reason.ts'
-import { findTold } from '../../../../core/kabar/find-told.ts'
 
 interface Step {
   jenis: string
@@ -53,9 +53,6 @@ interface Step {
   urutan_pulih: number | null
 }
 
-/** Steps whose text the person wrote themselves: they don't hide what an officer wrote before. */
-const OWN_WORDS: readonly string[] = ['answerPbi']
-
 /** The holder's own case, read in a session limited to it. `acts` are the acts of all kinds of case. */
 export async function readOwnCase(act: Act, holder: Holder, acts: readonly CaseAct[]): Promise<OwnCase> {
   const { perkara, of } = await getPerkara(act, acts, holder.akar_id)
@@ -72,16 +69,17 @@ export async function readOwnCase(act: Act, holder: Holder, acts: readonly CaseA
   const family = child ? [perkara, child.perkara] : [perkara]
   const history = await findSteps(act, family)
   const own = history.filter((step) => step.stands && step.perkara_id === perkara.perkara_id)
-  const last = own.findLast(({ tindakan }) => !OWN_WORDS.includes(tindakan))
+  const last = own.findLast(({ tindakan }) => !ANSWER_ACTS.includes(tindakan))
+  const reply = own.findLast((step) => ANSWER_ACTS.includes(step.tindakan) && audience.hears(step))
   const shown = await findShown(act, perkara, own)
   const said = part.keepsReason ? findReasoned(own) : last
   const told = said && audience.hears(said) ? said : null
   const { saya, bantuan, contestable } = await readMyAid(act, perkara, holder, audience, access)
   const contest = child && readContest(act, child.perkara, own)
-  const isContestable = mayContest(of.kind, perkara, child, contest, last)
-  const contestUntil = isContestable ? await findContestEnd(act, perkara) : null
+  const contestUntil = await findKeberatanEnd(act, perkara, access.hidesSecrets)
   const isPastContest = contestUntil !== null && contestUntil < dateOf(act.now)
   const options = listOptions(act, rujukan ? [...family, rujukan.perkara] : family, acts)
+  const forms = formsOf(holder, audience, perkara, options, contestUntil !== null && !isPastContest)
   const due = audience.hasDue && shown.hasDue ? dueOf(act, perkara) : null
   const whole = nameListing({
     jenis,
@@ -99,9 +97,10 @@ export async function readOwnCase(act: Act, holder: Holder, acts: readonly CaseA
     notes: await findNotes(act, perkara),
     ...(await readReason(act, perkara, audience, told)),
     words: told && (await openWords(act, of.kind, perkara, told)),
+    reply: reply && (await openWords(act, of.kind, perkara, reply)),
     related: child && (await tellChild(act, child, history, contest, access)),
     forms: [
-      ...formsOf(holder, audience, perkara, options, contestUntil !== null && !isPastContest),
+      ...(await dropRefusedForms(act, perkara, acts, forms)),
       ...contestForm(perkara.perkara_id, contestable),
     ].filter(({ tindakan }) => !(part.isForADay || holder.key) || tindakan !== 'changePin'),
     contestUntil,
@@ -144,10 +143,6 @@ function findHeard(
       (one) => one.perkara_id === perkara_id && one.urutan - 1 === urutan_pulih && hears(one),
     )
   })
-}
-
-async function findContestEnd(act: Act, perkara: Perkara): Promise<string | null> {
-  return findLastDay(act, perkara.kode_kabkota, (await findTold(act, perkara)) ?? act.now)
 }
 
 async function readReason(
@@ -226,20 +221,6 @@ async function findChild(
   if (!rows[0]) return null
   const { perkara, of } = await getPerkara(act, acts, rows[0].perkara_id)
   return { perkara, kind: of.kind, audience: audienceOf(perkara.jenis, holder) }
-}
-
-/** Is there a decision that an appeal can change, and no appeal against it yet? */
-function mayContest(
-  kind: Kind,
-  { jalur, status }: Perkara,
-  keberatan: Child | null,
-  contest: Contest | null,
-  decision: Step | undefined,
-): boolean {
-  if (kind.find('grantKeberatan', jalur, status).length === 0) return false
-  const isOlder =
-    keberatan === null || contest?.isAboutAid || !decision || keberatan.perkara.created_at < decision.waktu
-  return isOlder || keberatan.perkara.status === 'ditarik'
 }
 
 async function tellChild(

@@ -6,7 +6,7 @@ import { formatTanggal, formatTanggalOf } from '../../../../platform/lib/words/f
 import { type Bahasa, fill, wordsIn } from '../../../../platform/lib/words/words.ts'
 import { Tag } from '../../../../platform/web/components/tag/tag.tsx'
 import type { Account } from '../aid/account.ts'
-import type { ShownAid, Stop } from '../own-case.ts'
+import { offersContestOf, type OwnCase, type ShownAid, type Stop } from '../own-case.ts'
 import { isHelpedAtHome, type Next } from '../summary.ts'
 import { sayAlasan, saySyarat } from '../words/reason-words.ts'
 import { sayAdvice, sayAmount, sayName, sayStop, sayStopped, sayWorth } from '../words/summary-words.ts'
@@ -151,12 +151,13 @@ function Reason({
   const isTold = stops.some(
     (one) => one.alasan === alasan || (one.alasan !== null && alasan === 'program.dikecualikan'),
   )
-  const text = isTold ? sayAdvice(bahasa, aid) : formatReason(bahasa, aid)
+  const text = isTold ? sayAdvice(bahasa, aid, mayContestAid(own, aid)) : formatReason(bahasa, own, aid)
   const same =
     !isReceiving &&
     stops.length === 0 &&
     above.find(
-      (one) => one.aid?.alasan === alasan && one.state === 'belum' && formatReason(bahasa, one.aid) === text,
+      (one) =>
+        one.aid?.alasan === alasan && one.state === 'belum' && formatReason(bahasa, own, one.aid) === text,
     )
   const until = next?.about === 'program' && next.aid === aid && next.until
   return (
@@ -174,6 +175,12 @@ function Reason({
   )
 }
 
-function formatReason(bahasa: Bahasa, aid: ShownAid): string {
-  return `${sayAlasan(bahasa, findAlasan(aid.alasan, aid.program.program)).kata} ${sayAdvice(bahasa, aid)}`
+function formatReason(bahasa: Bahasa, own: OwnCase, aid: ShownAid): string {
+  const { kata } = sayAlasan(bahasa, findAlasan(aid.alasan, aid.program.program))
+  return `${kata} ${sayAdvice(bahasa, aid, mayContestAid(own, aid))}`
+}
+
+function mayContestAid(own: OwnCase, { program: { program } }: ShownAid): boolean {
+  const stops = own.saya?.stops ?? []
+  return offersContestOf(own, program) || stops.some((one) => one.program === program && one.mayContest)
 }

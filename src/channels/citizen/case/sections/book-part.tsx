@@ -8,7 +8,10 @@ import {
 import { sayProgram } from '../../../../core/aturan/program-name.ts'
 import { formatMonths, formatTanggal } from '../../../../platform/lib/words/format.ts'
 import { addressOf, type Bahasa, fill, wordsIn } from '../../../../platform/lib/words/words.ts'
+import { dateOf } from '../../../../core/periode/wib.ts'
 import type { Account } from '../aid/account.ts'
+import type { MissingReport } from '../aid/missing-reports.ts'
+import type { OwnCase } from '../own-case.ts'
 import { sayPaymentStatus } from '../words/payment-words.ts'
 import { formatRupiah, sayAmount, sayName } from '../words/summary-words.ts'
 import { AskFirst, ReportButton } from './ask-first.tsx'
@@ -74,15 +77,17 @@ function Book(props: AccountProps) {
             <tr>
               <th scope="rowgroup">{formatMonths(bahasa, row.months)}</th>
               {hasOwed && <td>{row.owed === null ? buku.tanpaHak : formatRupiah(row.owed)}</td>}
-              <td>{sayPaid(bahasa, account, row)}</td>
+              <td>{sayPaid(bahasa, own, account, row)}</td>
             </tr>
             <tr>
               <td colSpan={hasOwed ? 3 : 2}>
                 {row.isFormer && `${buku.sebelumPindah} `}
                 {[sayNews(bahasa, account, row), sayArrearState(bahasa, row)].join(' ').trim()}
-                {own.mayReport && !(row.isCorrected && row.isWrittenOff) && (
+                <ReportState {...props} row={row} />
+                {mayReportMissing(own, account, row) && !(row.isCorrected && row.isWrittenOff) && (
                   <AskFirst bahasa={bahasa} title={buku.lapor}>
                     <MissingButton {...props} row={row} />
+                    <HiddenReportNote {...props} />
                   </AskFirst>
                 )}
               </td>
@@ -124,16 +129,14 @@ function Corrections(props: AccountProps): VNode {
   )
 }
 
-function sayPaid(
-  bahasa: Bahasa,
-  { isCash }: Account,
-  { paid, isPaid, news, isWrittenOff, arrear }: BookRow,
-): string {
+function sayPaid(bahasa: Bahasa, own: OwnCase, account: Account, row: BookRow): string {
+  const { paid, isPaid, news, isWrittenOff, arrear } = row
   const { buku } = wordsIn(bahasa).saya
-  if (isCash && paid !== null) return formatRupiah(paid)
+  if (account.isCash && paid !== null) return formatRupiah(paid)
   if (isPaid) return buku.sudah
   if (isWrittenOff) return buku.batal
   if (arrear === 'menunggu' || arrear === 'gagal') return buku.belum
+  if (findRowReport(own, account, row)) return buku.dilaporkan
   return news.every((one) => one.keadaan === 'dibayar' || meansUnknown(one)) ? buku.tanpaKabar : buku.belum
 }
 
@@ -193,9 +196,9 @@ export function MissingPayments(props: AidProps & { accounts: readonly Account[]
   const { bahasa } = props.context
   const paid = props.accounts.flatMap((account) => {
     const row = findLastPaid(account)
-    return row ? [{ account, row }] : []
+    return row && mayReportMissing(props.own, account, row) ? [{ account, row }] : []
   })
-  if (!props.own.mayReport || paid.length === 0) return null
+  if (paid.length === 0) return null
   return (
     <AskFirst bahasa={bahasa} title={wordsIn(bahasa).saya.buku.lapor}>
       {paid.map(({ account, row }) => (
@@ -203,18 +206,61 @@ export function MissingPayments(props: AidProps & { accounts: readonly Account[]
           <MissingButton {...props} account={account} row={row} />
         </MissingForm>
       ))}
+      <HiddenReportNote {...props} />
     </AskFirst>
   )
 }
 
 function MissingButton({ context: { bahasa }, account, row }: AccountProps & { row: BookRow }): VNode {
-  const about = { program: sayName('id', account), bulan: formatMonths('id', row.months) }
-  const { buku } = wordsIn('id').saya
   return (
     <ReportButton
       bahasa={bahasa}
-      isi={fill(row.isFormer ? buku.laporanLama : buku.laporan, about)}
+      isi={formatMissing(account, row)}
       about={`${sayName(bahasa, account)}, ${formatMonths(bahasa, row.months)}`}
     />
+  )
+}
+
+/** In the officer's language. */
+function formatMissing(account: Account, row: BookRow): string {
+  const { buku } = wordsIn('id').saya
+  const about = { program: sayName('id', account), bulan: formatMonths('id', row.months) }
+  return fill(row.isFormer ? buku.laporanLama : buku.laporan, about)
+}
+
+function findRowReport({ missing = [] }: OwnCase, account: Account, row: BookRow): MissingReport | undefined {
+  return missing.find(({ benar }) => benar === formatMissing(account, row))
+}
+
+/** After an answer there is something new to report only if the period has had a payment since. */
+function mayReportMissing(own: OwnCase, account: Account, row: BookRow): boolean {
+  const report = findRowReport(own, account, row)
+  if (!own.mayReport || !report) return own.mayReport === true
+  return !report.isOpen && row.news.some(({ tanggal }) => tanggal > dateOf(report.created_at))
+}
+
+/** Her "I did not get this" about a period: that it is being looked at, or its answer. */
+export function ReportState(props: AccountProps & { row: BookRow }): VNode | null {
+  const { bahasa } = props.context
+  const report = findRowReport(props.own, props.account, props.row)
+  if (!report) return null
+  const { saya, kasus } = wordsIn(bahasa)
+  const bulan = formatMonths(bahasa, props.row.months)
+  return (
+    <p>
+      <strong>{fill(saya.buku[report.isOpen ? 'diperiksa' : 'dijawab'], { bulan })}</strong>{' '}
+      {report.words && (
+        <>
+          {kasus.perkara.penjelasan}: <span lang="id">{report.words}</span>
+        </>
+      )}
+    </p>
+  )
+}
+
+/** It stands on every key that others may hold, so it betrays no report. */
+function HiddenReportNote({ context, own }: AidProps): VNode | null {
+  return own.access?.isPrivate ? null : (
+    <p class="govuk-body-s">{wordsIn(context.bahasa).saya.buku.takTampil}</p>
   )
 }

@@ -13,6 +13,8 @@ import { addressOf, type Bahasa, fill, textOf, wordsIn } from '../../../../platf
 import { pageOf, wordsOfStatus } from '../../../../core/perkara/citizen/citizen-texts.ts'
 import { sayProgram } from '../../../../core/aturan/program-name.ts'
 import { audienceOf } from '../../../../core/perkara/citizen/audience.ts'
+import { isFromButton } from '../../../../records/perubahan/from-button.ts'
+import type { TypedReport } from '../report-matter.ts'
 import type { OwnCase } from '../own-case.ts'
 import type { KeyedCase } from '../../../../administration/akses/ticket/under-key.ts'
 import { isOnlyListed } from '../summary.ts'
@@ -21,6 +23,7 @@ import { isOnlyListed } from '../summary.ts'
 export interface SecretOutcome {
   isDone: boolean
   laporan?: string
+  typed?: TypedReport | undefined
 }
 
 interface Shared {
@@ -139,7 +142,9 @@ export function KeyBanner(props: Props): VNode {
   return (
     <>
       {outcome?.isDone === false && <ErrorSummary title={umum.galatJudul} list={[fault]} />}
-      {outcome?.laporan && !outcome.isDone && <SecretForm {...props} laporan={outcome.laporan} isWrong />}
+      {outcome?.laporan && !outcome.isDone && (
+        <SecretForm {...props} laporan={outcome.laporan} typed={outcome.typed} isWrong />
+      )}
       {outcome?.isDone && (
         <NotificationBanner title={kasus.tindakan.selesai} titleLevel={2} isSuccess role="alert">
           <BannerHeading>{kunci.tersimpan}</BannerHeading>
@@ -155,13 +160,21 @@ export function KeyBanner(props: Props): VNode {
 }
 
 /** Asks the sender of a report for a number that the others who hold the key don't know. */
-export function SecretForm(props: Shared & { laporan: string; isWrong?: boolean }): VNode {
-  const { context, laporan, isWrong = false } = props
+export function SecretForm(
+  props: Shared & { laporan: string; typed: TypedReport | undefined; isWrong?: boolean },
+): VNode {
+  const { context, laporan, typed, isWrong = false } = props
+  const { id, kolom, program, isi = '' } = typed ?? {}
   const { kunci } = wordsIn(context.bahasa).jalan
   return (
     <KeyForm {...props}>
       <p class="govuk-body">{kunci.pilih}</p>
       <input type="hidden" name="laporan" value={laporan} />
+      {program &&
+        isFromButton({ program, benar: isi }) &&
+        Object.entries({ id, kolom, program, isi }).map(([name, value]) => (
+          <input type="hidden" name={name} value={value} />
+        ))}
       <SecretInput context={context} id="rahasia-baru" error={isWrong && kunci.galat} />
       <Button>{kunci.simpan}</Button>
     </KeyForm>

@@ -7,7 +7,7 @@ import type { Account } from '../aid/account.ts'
 import { collectsInPerson, isHelpedAtHome, type Next } from '../summary.ts'
 import { formatPaymentStep, sayPaymentStatus } from '../words/payment-words.ts'
 import { formatRupiah, sayArrear, sayOwed } from '../words/summary-words.ts'
-import { findLastPaid, formatPaidDay, formatWriteOff } from './book-part.tsx'
+import { findLastPaid, formatPaidDay, formatWriteOff, ReportState } from './book-part.tsx'
 import { CORRECT } from './report-section.tsx'
 import type { AccountProps } from './wrong-form.tsx'
 
@@ -45,6 +45,9 @@ export function PaymentFacts(props: Props): VNode {
       {unpaid.length > 0 && <Fact icon="wallet">{fill(belum, { bulan: unpaid.join(', ') })}</Fact>}
       {local && <Fact icon="calendar">{fill(sampai, { bulan: formatPeriode(bahasa, local.until) })}</Fact>}
       <LastPayment {...props} />
+      {rows.slice(0, NEWEST_ROWS).map((row) => (
+        <ReportState {...props} row={row} />
+      ))}
     </>
   )
 }

@@ -5,7 +5,8 @@ import { addressOf, type Bahasa, fill, findText, wordsIn } from '../../../../pla
 import { REFUSED } from '../../../../intake/usulan/public.ts'
 import { sayProgram } from '../../../../core/aturan/program-name.ts'
 import { formatOtherFindings } from '../../../../benefits/program/public.ts'
-import type { OwnCase } from '../own-case.ts'
+import { invitesKeberatan } from '../../../../core/aturan/invites-keberatan.ts'
+import { offersKeberatan, type OwnCase } from '../own-case.ts'
 import { sayAlasan, saySyarat } from '../words/reason-words.ts'
 import { Fold } from './fold.tsx'
 
@@ -23,8 +24,13 @@ export function ReasonSection({ context, own, children }: Props & { children: Co
         <section class="kartu">
           <h2 class="govuk-heading-m">{wordsIn(context.bahasa).kasus.alasan}</h2>
           <Found context={context} own={own} />
-          {!mayContest(own) && <Remedy context={context} own={own} />}
+          {!offersKeberatan(own) && <Remedy context={context} own={own} />}
         </section>
+      )}
+      {own.reply && (
+        <p class="kartu">
+          <strong>{wordsIn(context.bahasa).kasus.perkara.jawabanAnda}:</strong> {own.reply}
+        </p>
       )}
       {hasKeberatanCard(own) ? (
         <KeberatanSection context={context} own={own}>
@@ -44,11 +50,7 @@ function hasReason(own: OwnCase): boolean {
 
 /** The card says how and until when to appeal, so the rest of the page need not. */
 export function hasKeberatanCard(own: OwnCase): boolean {
-  return hasReason(own) && mayContest(own)
-}
-
-function mayContest({ forms }: OwnCase): boolean {
-  return forms.some(({ tindakan }) => tindakan === 'submitKeberatan')
+  return hasReason(own) && offersKeberatan(own)
 }
 
 /** A refusal or removal: what was found, and what ends. */
@@ -63,7 +65,7 @@ export function Verdict({ context, own }: Props): VNode | null {
           <strong>{end}</strong>
         </p>
       </div>
-      {!mayContest(own) && <Remedy context={context} own={own} />}
+      {!offersKeberatan(own) && <Remedy context={context} own={own} />}
     </>
   )
 }
@@ -110,12 +112,10 @@ function Found({ context: { bahasa }, own }: Props): VNode {
   )
 }
 
-/** What would change the result. It offers no appeal whose time is over, or has not begun. */
+/** What would change the result. It offers no appeal that would be refused. */
 function Remedy({ context: { bahasa }, own }: Props): VNode | null {
-  const { reason, isPastContest } = own
-  const isAsked = own.forms.some(({ tindakan }) => tindakan === 'answerKelayakan')
-  if (!reason) return null
-  if ((isPastContest || isAsked) && /keberatan/.test(sayAlasan('id', reason).ubah)) return null
+  const { reason } = own
+  if (!reason || (invitesKeberatan(sayAlasan('id', reason).ubah) && !offersKeberatan(own))) return null
   const { ubah, lang } = sayAlasan(bahasa, reason)
   return (
     <p class="govuk-body" lang={lang}>

@@ -256,7 +256,9 @@ export function ReportBanner({
         {typed.cara_terima ? kasus.serah.selesai : kasus.lapor.selesai}{' '}
         {!receipt.needsSecret && jalan.kunci.diSini}
       </p>
-      {receipt.needsSecret && <SecretForm context={context} session={session} laporan={receipt.perkara_id} />}
+      {receipt.needsSecret && (
+        <SecretForm context={context} session={session} laporan={receipt.perkara_id} typed={typed} />
+      )}
     </NotificationBanner>
   )
 }

@@ -10,7 +10,8 @@ import { Deadline } from '../../../../platform/web/deadline.tsx'
 import { isWaiting } from '../../../../core/perkara/read-due.ts'
 import { pageOf, wordsOfStatus } from '../../../../core/perkara/citizen/citizen-texts.ts'
 import { sayProgram } from '../../../../core/aturan/program-name.ts'
-import { BEFORE_LETTER, type OwnCase, type Related } from '../own-case.ts'
+import { invitesKeberatan } from '../../../../core/aturan/invites-keberatan.ts'
+import { BEFORE_LETTER, offersKeberatan, type OwnCase, type Related } from '../own-case.ts'
 import { listOwnRows, OwnParagraphs } from './own-part.tsx'
 import { hasKeberatanCard, Verdict } from './reason-section.tsx'
 import { isOnlyListed } from '../summary.ts'
@@ -96,31 +97,20 @@ function formatAsked(bahasa: Bahasa, asked: string): string {
     : program
 }
 
-/** Their next step is an appeal. */
-const REFUSED = [
-  'tidak_disepakati',
-  'tidak_layak',
-  'tidak_ditetapkan',
-  'dihentikan',
-  'dicatat_berhenti',
-  'ditolak',
-]
-
 /** Their text offers nothing but the appeal. */
 const ONLY_KEBERATAN: readonly string[] = ['tidak_layak', 'dihentikan', 'dicatat_berhenti']
 
 function sayNext(bahasa: Bahasa, own: OwnCase): string {
-  const { masukDtks } = wordsIn(bahasa).kasus
-  if (own.isPastContest && REFUSED.includes(own.status)) {
-    const { pesan, langkah } = wordsIn(bahasa).masalah.keberatan.lewat_waktu
-    return `${pesan} ${langkah}`
-  }
+  const { masukDtks, tanpaKeberatan } = wordsIn(bahasa).kasus
+  const { pesan, langkah } = wordsIn(bahasa).masalah.keberatan.lewat_waktu
   if (own.status === 'ditetapkan' && own.usulan?.jenis_usulan === 'masuk_dtks') return masukDtks
-  if (own.related?.isMoot) return wordsOfStatus(bahasa, own).berikutnya
+  const related = own.related?.isMoot ? null : own.related
   // while an appeal is in progress, the next step is the answer to it
-  const waits =
-    own.related && (isWaiting(own.related) || own.related.status === 'diteruskan') ? own.related : own
-  return wordsOfStatus(bahasa, waits).berikutnya
+  if (related && (isWaiting(related) || related.status === 'diteruskan'))
+    return wordsOfStatus(bahasa, related).berikutnya
+  if (offersKeberatan(own) || !invitesKeberatan(wordsOfStatus('id', own).berikutnya))
+    return wordsOfStatus(bahasa, own).berikutnya
+  return own.isPastContest ? `${pesan} ${langkah}` : tanpaKeberatan
 }
 
 /** An appeal on the page of its case: its status, and when it will be decided. */

@@ -160,7 +160,11 @@ export function sayNext(bahasa: Bahasa, { next, gets, stops, isPaidByOfficer, is
       const why = isTold ? [] : [...lack, sayAlasan(bahasa, findAlasan(aid.alasan, program)).kata]
       const step = until
         ? fill(kata.keberatan, { tanggal: formatTanggal(bahasa, until) })
-        : sayAdvice(bahasa, aid)
+        : sayAdvice(
+            bahasa,
+            aid,
+            stops.some((one) => one.program === program && one.mayContest),
+          )
       return [`${sayShortProgram(bahasa, program)} –`, ...why, step].join(' ')
     }
     case 'collect':

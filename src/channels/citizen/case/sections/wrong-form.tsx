@@ -5,7 +5,7 @@ import { formatTanggal } from '../../../../platform/lib/words/format.ts'
 import { fill, wordsIn } from '../../../../platform/lib/words/words.ts'
 import { ActionForm, type FormOutcome } from '../action-pages.tsx'
 import type { Account } from '../aid/account.ts'
-import type { OwnCase } from '../own-case.ts'
+import { offersContestOf, type OwnCase } from '../own-case.ts'
 import type { TypedReport } from '../report-matter.ts'
 import type { PenilaianOutcome } from './penilaian-section.tsx'
 import { AidReportForm, type ReportOutcome } from './report-section.tsx'
@@ -29,8 +29,7 @@ export function WrongForm({ context, own, account, session, newId, outcome }: Ac
   const { program } = account
   const shared = { context, session, newId }
   const form = own.forms.find(({ tindakan }) => tindakan === 'contestAid')
-  const offered: { enum?: readonly string[] } = form?.fields['program'] ?? {}
-  if (form && own.bantuan && offered.enum?.includes(program)) {
+  if (form && own.bantuan && offersContestOf(own, program)) {
     const lead = fill(kasus.bantuan.sampai, {
       tanggal: formatTanggal(context.bahasa, own.bantuan.contestUntil),
     })

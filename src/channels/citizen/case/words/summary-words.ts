@@ -1,4 +1,5 @@
 import { findAlasan } from '../../../../core/aturan/find-alasan.ts'
+import { invitesKeberatan } from '../../../../core/aturan/invites-keberatan.ts'
 import { sayProgram } from '../../../../core/aturan/program-name.ts'
 import { pageOf } from '../../../../core/perkara/citizen/citizen-texts.ts'
 import type { Due } from '../../../../core/perkara/read-due.ts'
@@ -52,10 +53,13 @@ export function sayArrear(bahasa: Bahasa, { months, jumlah, keadaan }: StillOwed
 }
 
 /** What they can do about a programme that gives them nothing. */
-export function sayAdvice(bahasa: Bahasa, { program, alasan, nasihat, isProposed }: ShownAid): string {
+export function sayAdvice(bahasa: Bahasa, aid: ShownAid, mayContest: boolean): string {
+  const { program, alasan, nasihat, isProposed } = aid
   if (isProposed) return wordsIn(bahasa).saya.diusulkan
   const reasons =
     nasihat.length > 0 ? nasihat.map((kode) => findAlasan(kode)) : [findAlasan(alasan, program.program)]
+  if (!mayContest && reasons.some(({ ubah }) => invitesKeberatan(ubah)))
+    return wordsIn(bahasa).kasus.tanpaKeberatan
   return reasons.map((reason) => sayAlasan(bahasa, reason).ubah).join(' ')
 }
 
