@@ -75,7 +75,7 @@ export interface OwnCase {
   /** What an officer wrote for this person with the last step: the reason, or what is missing. */
   words: string | null
   /** The person's newest answer in a matter that somebody else began. */
-  reply?: string | null | undefined
+  reply?: string | null
   /** There is a reason, which this key does not read. */
   isReasonClosed?: boolean
   /** The newest appeal against a decision of this case, or the complaint that an objection was changed into. */

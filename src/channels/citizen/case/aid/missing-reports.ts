@@ -1,6 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../../platform/audit/act.ts'
 import { SCOPE, withScope } from '../../../../platform/db/scopes.ts'
+import { pageOf } from '../../../../core/perkara/citizen/citizen-texts.ts'
 import { getRow } from '../../../../core/perkara/perkara-store.ts'
 import { readSteps } from '../../../../core/perkara/read-steps.ts'
 import { openWish, type Wish } from '../../../../records/perubahan/details.ts'
@@ -18,7 +19,7 @@ export interface MissingReport extends Pick<KeyedCase, 'created_at'>, Pick<Wish,
 /** Only of the cases that the key opens, so a report that it may not read leaves no trace. */
 export function readMissingReports(act: Act, keyed: readonly KeyedCase[]): Promise<MissingReport[]> {
   const sent = keyed.filter(
-    ({ isReport, jenis, status }) => isReport && jenis === perubahan.jenis && status !== 'ditarik',
+    ({ isReport, jenis, status }) => isReport && pageOf(jenis).isAboutData && status !== 'ditarik',
   )
   return withScope(act, SCOPE.alsoCases(sent.map(({ holder }) => holder.akar_id)), async () => {
     const reports: MissingReport[] = []

@@ -138,7 +138,7 @@ async function checkOffers({ status, ticket, holder }: Key): Promise<string> {
 }
 
 /** Appeals where the page offers it. */
-async function sendAppeal({ holder }: Key): Promise<boolean> {
+async function sendKeberatan({ holder }: Key): Promise<boolean> {
   const { forms } = await cases.desk.read(holder)
   if (forms.every(({ tindakan }) => tindakan !== 'submitKeberatan')) return false
   const sent = { id: randomUUID(), tindakan: 'submitKeberatan', perkara_id: holder.akar_id, ke: '' }
@@ -162,7 +162,7 @@ for (const { kind } of KINDS.filter(
       if (kind === usulan && key.status === 'diajukan') assert.match(said, /sudah lewat dari rencana/)
     }
     await testDb.setJam('2026-11-11T09:00:00+07:00')
-    for (const key of keys) if (await sendAppeal(key)) await checkOffers(key)
+    for (const key of keys) if (await sendKeberatan(key)) await checkOffers(key)
     assert.ok(keys.length >= Math.min(2, Object.keys(kind.tempo).length))
     // only an absent ministry's steps lead to these two
     const missed = Object.keys(kind.tempo).filter(

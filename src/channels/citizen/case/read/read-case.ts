@@ -69,10 +69,8 @@ export async function readOwnCase(act: Act, holder: Holder, acts: readonly CaseA
   const family = child ? [perkara, child.perkara] : [perkara]
   const history = await findSteps(act, family)
   const own = history.filter((step) => step.stands && step.perkara_id === perkara.perkara_id)
-  const last = own.findLast(({ tindakan }) => !ANSWER_ACTS.includes(tindakan))
-  const reply = own.findLast((step) => ANSWER_ACTS.includes(step.tindakan) && audience.hears(step))
   const shown = await findShown(act, perkara, own)
-  const said = part.keepsReason ? findReasoned(own) : last
+  const said = part.keepsReason ? findReasoned(own) : own.findLast((step) => !isReply(step))
   const told = said && audience.hears(said) ? said : null
   const { saya, bantuan, contestable } = await readMyAid(act, perkara, holder, audience, access)
   const contest = child && readContest(act, child.perkara, own)
@@ -97,7 +95,7 @@ export async function readOwnCase(act: Act, holder: Holder, acts: readonly CaseA
     notes: await findNotes(act, perkara),
     ...(await readReason(act, perkara, audience, told)),
     words: told && (await openWords(act, of.kind, perkara, told)),
-    reply: reply && (await openWords(act, of.kind, perkara, reply)),
+    reply: await readReply(act, of.kind, perkara, audience, own),
     related: child && (await tellChild(act, child, history, contest, access)),
     forms: [
       ...(await dropRefusedForms(act, perkara, acts, forms)),
@@ -115,6 +113,21 @@ export async function readOwnCase(act: Act, holder: Holder, acts: readonly CaseA
     ...part.answer,
   })
   return closeReason(act, perkara, whole)
+}
+
+function isReply({ tindakan }: Step): boolean {
+  return ANSWER_ACTS.includes(tindakan)
+}
+
+async function readReply(
+  act: Act,
+  kind: Kind,
+  perkara: Perkara,
+  audience: Audience,
+  steps: readonly Step[],
+): Promise<string | null> {
+  const reply = steps.findLast((step) => isReply(step) && audience.hears(step))
+  return reply ? openWords(act, kind, perkara, reply) : null
 }
 
 /** The step that gave the reason. The month's decision repeats it without the words that say what was found. */
