@@ -163,7 +163,10 @@ test('who is objected to answers right below the reason, and reads her words as 
   const [made] = await act(regency, actorFor(sanggahan, asked.peran, asked.kelas), (a) =>
     askAnswer.take(a, [{ perkara_id, peristiwa_id: uuidFrom(perkara_id, 'tanya'), ke: 'menunggu_jawaban' }]),
   )
-  const { body, press } = await openCase(app, made?.hasil ?? assert.fail())
+  const { body, press } = await openCase(app, {
+    tiket: made?.hasil?.tiket ?? '',
+    pin: made?.hasil?.pin ?? '',
+  })
   assert.match(wordsOf({ body }), /lisan di kantor desa\. Tulis jawaban Anda/)
   const answered = wordsOf(await press('answerSanggahan', { kata: ISI }))
   assert.match(answered, /Jawaban Anda: Rumah itu bukan milik saya/)

@@ -592,7 +592,8 @@ test('who was visited and refused is not told to ask for a visit', async () => {
   const [made] = await act(regency, 'budi', (a) =>
     openAkses.take(a, [{ ...ids, ke: 'diserahkan', dikenal: 'KTP-nya dilihat.' }]),
   )
-  const card = plain(cardOf((await openCase(app, made?.hasil ?? assert.fail())).body, 'PBI'))
+  const ticket = { tiket: made?.hasil?.tiket ?? '', pin: made?.hasil?.pin ?? '' }
+  const card = plain(cardOf((await openCase(app, ticket)).body, 'PBI'))
   assert.match(card, /Gratis, tanpa akun\. Dasar aturan/)
 })
 

@@ -161,7 +161,7 @@ export function KeyBanner(props: Props): VNode {
 
 /** Asks the sender of a report for a number that the others who hold the key don't know. */
 export function SecretForm(
-  props: Shared & { laporan: string; typed: TypedReport | undefined; isWrong?: boolean },
+  props: Shared & { laporan: string; typed?: TypedReport | undefined; isWrong?: boolean },
 ): VNode {
   const { context, laporan, typed, isWrong = false } = props
   const { id, kolom, program, isi = '' } = typed ?? {}
