@@ -46,7 +46,7 @@ export function findSameReports(act: Act, kode_kabkota: string, said: SaidMissin
   return withScope(act, SCOPE.allCases, async () => {
     const { rows } = await sql<{ perkara_id: string }>`
       select perkara_id from perkara
-      where individu_id = ${said.individu_id} and kode_kabkota = ${kode_kabkota} and jenis = 'perubahan'
+      where individu_id = ${said.individu_id} and kode_kabkota = ${kode_kabkota}
         and jalur = 'laporan_khusus' and tenggat is not null`.execute(act.tx)
     const same: string[] = []
     for (const { perkara_id } of rows) {
