@@ -29,6 +29,7 @@ import {
   type Message,
   sayOpenly,
   sayReason,
+  sayRemedy,
   writeAid,
   writeDecision,
   writeEnding,
@@ -161,7 +162,13 @@ function writeNotice(bahasa: Bahasa, notice: Surat, details: Details): EasyRow[]
   if (isForecast(notice)) return [result('letter', sayOpenly(bahasa, notice))]
   const programs = outcome?.programs.map((one) => sayProgram(bahasa, one)).join(', ')
   const about = programs && fill(words.tentang, { program: programs })
-  const reason = writeReason(bahasa, outcome?.alasan ?? null, outcome?.programs[0], kode)
+  const reason = writeReason(
+    bahasa,
+    outcome?.alasan ?? null,
+    outcome?.programs[0],
+    Boolean(outcome?.limit),
+    kode,
+  )
   const parts = isRefusal(kode, outcome) ? EASY['usulan.tidak_layak'] : EASY[kode]
   if (parts) {
     const [[picture, key], ...next] = parts
@@ -194,7 +201,13 @@ function isRefusal(kode: KodeKabar, outcome: Outcome | undefined): boolean {
 }
 
 /** What would change the result is left out where she is asked to answer. */
-function writeReason(bahasa: Bahasa, alasan: string | null, program?: string, kode?: KodeKabar): EasyRow[] {
+function writeReason(
+  bahasa: Bahasa,
+  alasan: string | null,
+  program: string | undefined,
+  mayContest: boolean,
+  kode?: KodeKabar,
+): EasyRow[] {
   const reason = alasan === null ? undefined : sayReason(bahasa, alasan, program)
   if (!reason) return []
   const { sebab, sebabPanjang } = wordsIn(bahasa).suratMudah
@@ -202,7 +215,8 @@ function writeReason(bahasa: Bahasa, alasan: string | null, program?: string, ko
   const isWhole = (text: string): boolean => splitLines(text).every(isShort)
   // the ministry's reason is in its own words
   if (!isWhole(reason.kata) || alasan?.startsWith('kementerian.')) return [row('why', sebabPanjang)]
-  return [row('why', sebab, reason.kata), row('paper', !isAsked && isWhole(reason.ubah) && reason.ubah)]
+  const remedy = !isAsked && sayRemedy(bahasa, alasan, program, mayContest)
+  return [row('why', sebab, reason.kata), row('paper', remedy && isWhole(remedy) && remedy)]
 }
 
 function writeReceived(bahasa: Bahasa, aid: LetterAid, message: Message): EasyRow[] {
@@ -231,7 +245,12 @@ function writeMissed(bahasa: Bahasa, aid: readonly LetterAid[]): EasyRow[] {
         formatText(bahasa, 'suratMudah.belum', { program: sayProgram(bahasa, program.program) }),
       ),
     ),
-    ...writeReason(bahasa, alasan, same[0]?.program.program),
+    ...writeReason(
+      bahasa,
+      alasan,
+      same[0]?.program.program,
+      same.some(({ until }) => until),
+    ),
   ])
 }
 

@@ -17,6 +17,7 @@ import { KABAR_RULES } from '../../core/kabar/kabar-rules.ts'
 import { findAmountText, type KodeKabar, sayKabar } from '../../core/kabar/kabar.ts'
 import { dateOf, monthOf } from '../../core/periode/wib.ts'
 import { pageOf, wordsOfStatus } from '../../core/perkara/citizen/citizen-texts.ts'
+import { invitesKeberatan } from '../../core/aturan/invites-keberatan.ts'
 import { ALASAN } from '../../core/aturan/alasan.ts'
 import { REFUSED } from '../../intake/usulan/public.ts'
 import { formatAmountNotes } from '../../benefits/penetapan/public.ts'
@@ -137,7 +138,12 @@ function writeCaseResult(bahasa: Bahasa, kode: KodeKabar, outcome: Outcome, whol
     : programs.map((one) => sayProgram(bahasa, one)).join(', ')
   const reason = writeReason(
     bahasa,
-    { ...outcome, isProposed: kind === 'task', refusal: result && writeRefusal(bahasa, outcome) },
+    {
+      ...outcome,
+      isProposed: kind === 'task',
+      mayContest: limit !== null,
+      refusal: result && writeRefusal(bahasa, outcome),
+    },
     programs[0],
   )
   const keberatan =
@@ -150,8 +156,7 @@ function writeCaseResult(bahasa: Bahasa, kode: KodeKabar, outcome: Outcome, whol
   const news = splitSentences(whole).filter(
     (one) => !(reason && one.includes('PIN')) && !keberatan?.includes(one),
   )
-  const next =
-    jenis === 'perubahan' && result ? wordsOfStatus(bahasa, outcome).berikutnya : joinSentences(...news)
+  const next = jenis === 'perubahan' && result ? sayNextStep(bahasa, outcome) : joinSentences(...news)
   return {
     hasil: [about, result].filter(Boolean).join(': ') || null,
     jumlah: null,
@@ -159,6 +164,11 @@ function writeCaseResult(bahasa: Bahasa, kode: KodeKabar, outcome: Outcome, whol
     alasan: reason,
     keberatan,
   }
+}
+
+function sayNextStep(bahasa: Bahasa, outcome: Outcome): string {
+  const isRefused = outcome.limit === null && invitesKeberatan(wordsOfStatus('id', outcome).berikutnya)
+  return isRefused ? wordsIn(bahasa).kasus.tanpaKeberatan : wordsOfStatus(bahasa, outcome).berikutnya
 }
 
 function writeRefusal(bahasa: Bahasa, { jenis, status, programs }: Outcome): string | null {
@@ -212,6 +222,7 @@ interface Reason {
   kata?: string | null
   /** It is answered, and can't be contested yet. */
   isProposed?: boolean
+  mayContest: boolean
   criterion?: Findings | null
   /** The sentence that says what is refused. */
   refusal?: string | null | undefined
@@ -220,7 +231,7 @@ interface Reason {
 /** What was found, as on the case's page. A programme's conditions are left to that page. */
 function writeReason(
   bahasa: Bahasa,
-  { alasan, kata, criterion, isProposed, refusal }: Reason,
+  { alasan, kata, criterion, isProposed, mayContest, refusal }: Reason,
   program?: string,
 ): string {
   const reason = alasan === null ? undefined : sayReason(bahasa, alasan, program)
@@ -235,8 +246,20 @@ function writeReason(
     found && (isMinistrys ? found : formatText(bahasa, 'suratKabar.alasan', { alasan: found })),
     quoted && (isMinistrys ? quoted : formatText(bahasa, 'suratKabar.kataPetugas', { kata: quoted })),
     refusal,
-    isProposed ? formatText(bahasa, 'suratKabar.jawab') : reason?.ubah,
+    isProposed ? formatText(bahasa, 'suratKabar.jawab') : sayRemedy(bahasa, alasan, program, mayContest),
   )
+}
+
+/** What would change the result. It offers no appeal that would be refused. */
+export function sayRemedy(
+  bahasa: Bahasa,
+  alasan: string | null,
+  program: string | undefined,
+  mayContest: boolean,
+): string | undefined {
+  if (alasan === null) return undefined
+  const isOffered = mayContest || !invitesKeberatan(sayReason('id', alasan, program)?.ubah ?? '')
+  return isOffered ? sayReason(bahasa, alasan, program)?.ubah : undefined
 }
 
 /** Nothing for a code without a text, such as that of a programme's file that was removed: it must not stop a print. */
@@ -286,7 +309,10 @@ export function writeAid(bahasa: Bahasa, aid: LetterAid, details: Details, surat
   return {
     ...NO_MESSAGE,
     hasil,
-    alasan: joinSentences(source, writeReason(bahasa, { alasan }, program.program)),
+    alasan: joinSentences(
+      source,
+      writeReason(bahasa, { alasan, mayContest: Boolean(until) }, program.program),
+    ),
     keberatan:
       until &&
       fill(suratKabar.keberatan[aid.isRunning ? 'sampai' : 'sejak'], {
