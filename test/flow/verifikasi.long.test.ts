@@ -22,6 +22,7 @@ import {
   visit,
   type Who,
 } from '../support/cases.ts'
+import { recordPhone } from '../support/citizen/way-in.ts'
 import { createTestDatabase } from '../support/database.ts'
 import { act, WINDOW_OPEN, createRegency, WINDOW_CLOSED } from '../support/regency.ts'
 
@@ -69,10 +70,21 @@ const SEARCHES: [string, Kunjungan[], boolean][] = [
     true,
   ],
 ]
+test('a call to somebody without a number is no attempt to find her', async () => {
+  const { perkara_id } = await createCase(regency, 'Warga Tanpa Telepon', 'daftar_akhir')
+  const kunjungan: Kunjungan[] = [{ tanggal: '2026-11-04', cara: 'telepon' }]
+  const sent = { perkara_id, peristiwa_id: perkara_id, ke: 'daftar_akhir', kunjungan } as const
+  await assert.rejects(
+    act(regency, 'asep', (a) => missVisit.take(a, [sent])),
+    refused('masukan.tidak_sah'),
+  )
+})
+
 for (const [at, [name, kunjungan, enough]] of SEARCHES.entries())
   test(`"tidak ditemukan" after ${name}: ${enough ? 'may be proposed' : 'not enough'}`, async () => {
     const kasus = await createCase(regency, `Warga Pindah ${at}`, 'daftar_akhir')
     const { perkara_id } = kasus
+    await recordPhone(regency, kasus.warga.individu_id, `0812000010${at}0`)
     const bukti = 'Rumah tertutup.'
     // one act per visit; the last one also has the result
     for (const one of kunjungan.slice(0, -1))

@@ -5,6 +5,7 @@ import { uuidFrom } from '../../platform/lib/uuid.ts'
 import type { Kriteria262 } from '../../core/penduduk/keluarga/keluarga.ts'
 import { recordHunian262 } from '../../core/penduduk/hunian/record-hunian.ts'
 import { type Case, type CaseAct, defineAct, withCall } from '../../core/perkara/act.ts'
+import { requirePhoneForCalls } from '../../core/perkara/known-phone.ts'
 import { Catatan } from '../../core/perkara/fields.ts'
 import { usulan } from '../../intake/usulan/public.ts'
 import { VISIT_FACTS } from '../../records/individu/public.ts'
@@ -67,8 +68,9 @@ export const recordVerifikasiLapangan = defineAct(usulan, 'recordVerifikasiLapan
   async check(act, { perkara, input: { hasil, kunjungan, kriteria, bukti } }) {
     requirePast(act, kunjungan)
     if (!isAnswered(kriteria) && !bukti?.trim()) throw new Problem('usulan.bukti_kurang', { isian: 'bukti' })
-    if (hasil === 'tidak_ditemukan')
-      await requireSearched(act, perkara, [...(await findVisits(act, perkara)), ...kunjungan], 'kunjungan')
+    if (hasil !== 'tidak_ditemukan') return
+    await requirePhoneForCalls(act, perkara, kunjungan)
+    await requireSearched(act, perkara, [...(await findVisits(act, perkara)), ...kunjungan], 'kunjungan')
   },
   async write(act, cases) {
     const hunian = await recordHunian(act, cases)

@@ -8,6 +8,7 @@ import { playMonth, send } from '../../../test/support/aid/ministry.ts'
 import { askAgain, createInsured, proposeEnd, REASON, reach } from '../../../test/support/aid/pbi.ts'
 import { seal } from '../../../test/support/aid/penyerahan.ts'
 import { createCase, holderOf, meeting, sendOffice, step, WELL_OFF } from '../../../test/support/cases.ts'
+import { recordPhone } from '../../../test/support/citizen/way-in.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
 import {
   createFieldClient,
@@ -371,7 +372,8 @@ test('a held removal is not taken for an officer who has left, and the village c
 })
 
 test('the field app’s search with a call to a signer is stored, and she is still to be met', async () => {
-  const { perkara_id, keluarga_id } = await createAsker('Bu Disinkron', ['isyarat'])
+  const { perkara_id, keluarga_id, individu_id } = await createAsker('Bu Disinkron', ['isyarat'])
+  await recordPhone(regency, individu_id, '081200001200')
   await take('asep', perkara_id, 'missVisit', { ke: 'diajukan', kunjungan: SEARCH })
   const sent = (await phone.begin(keluarga_id))({
     jawaban: { hasil: 'tidak_ditemukan', cara: 'telepon', catatan: 'Tidak diangkat.' },
@@ -390,7 +392,8 @@ test('a call to a signer is no attempt: "not found" waits for a whole search, an
     ['Bu Dicari', search('tetangga'), 'tidak_layak'],
     ['Bu Ketemu', {}, 'usul_tidak_layak'],
   ] as const) {
-    const { perkara_id, visit } = await createAsker(nama, ['isyarat'])
+    const { perkara_id, visit, individu_id } = await createAsker(nama, ['isyarat'])
+    await recordPhone(regency, individu_id, '081200001300')
     const called = { ...search('telepon'), terpenuhi: ['isyarat'] }
     assert.equal(await visit(called), 'terverifikasi_lapangan')
     const alasan = 'tidak_ditemukan'

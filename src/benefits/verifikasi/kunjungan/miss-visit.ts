@@ -1,5 +1,6 @@
 import { Type } from 'typebox'
 import { defineAct } from '../../../core/perkara/act.ts'
+import { requirePhoneForCalls } from '../../../core/perkara/known-phone.ts'
 import { Catatan } from '../../../core/perkara/fields.ts'
 import { usulan } from '../../../intake/usulan/public.ts'
 import { KunjunganList, requirePast } from '../verifikasi.ts'
@@ -16,7 +17,10 @@ export const missVisit = defineAct(usulan, 'missVisit', {
   aside: true,
   kabar: 'usulan.belum_ditemui',
   follow: ({ status }) => status,
-  check: (act, { input }) => requirePast(act, input.kunjungan),
+  async check(act, { perkara, input }) {
+    requirePast(act, input.kunjungan)
+    await requirePhoneForCalls(act, perkara, input.kunjungan)
+  },
   write: (act, cases) =>
     insertVerifikasi(
       act,
