@@ -34,7 +34,7 @@ const READERS: Readonly<Partial<Record<KolomLaporan, readonly Reader[]>>> = {
     readFacts(['nama_lengkap', 'nik', 'tanggal_lahir', 'pekerjaan']),
     readAlive,
     readKept,
-    readFamilyChange,
+    readFamilyUpdated,
     readRelatives,
     readAudited(OF_AID),
   ],
@@ -44,7 +44,7 @@ const READERS: Readonly<Partial<Record<KolomLaporan, readonly Reader[]>>> = {
     readKept,
     readPayment,
     readFacts(['nik', 'pekerjaan']),
-    readFamilyChange,
+    readFamilyUpdated,
     readRelatives,
     readAudited([...OF_AID, RANKED]),
   ],
@@ -92,6 +92,11 @@ async function readProtected(act: Act, person: Person, since: Date): Promise<str
   return (await isSealedSince(act, kode_kabkota, records, since))
     ? [textOf('id', 'kantor.lihat_lindung.dikabulkan')]
     : []
+}
+
+/** A request about money did not ask who is in the family, so its sender reads no names. */
+async function readFamilyUpdated(act: Act, person: Person, since: Date): Promise<string[]> {
+  return (await readFamilyChange(act, person, since)).length > 0 ? [formatUpdated()] : []
 }
 
 async function readUnsealed(act: Act, person: Person, since: Date): Promise<string[]> {
