@@ -167,7 +167,7 @@ test('who is objected to answers right below the reason, and reads her words as 
     tiket: made?.hasil?.tiket ?? '',
     pin: made?.hasil?.pin ?? '',
   })
-  assert.match(wordsOf({ body }), /lisan di kantor desa\. Tulis jawaban Anda/)
+  assert.match(wordsOf({ body }), /petugas yang datang\. Tulis jawaban Anda/)
   const answered = wordsOf(await press('answerSanggahan', { kata: ISI }))
   assert.match(answered, /Jawaban Anda: Rumah itu bukan milik saya/)
   assert.doesNotMatch(answered, /Penjelasan petugas/)
