@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { after, afterEach, test } from 'node:test'
+import sharp from 'sharp'
+import { caseWeb } from '../../../test/support/citizen/case-web.ts'
 import { openCase, Reader, receiptOf } from '../../../test/support/browser.ts'
 import { advanceCase, step, verify } from '../../../test/support/cases.ts'
 import { createNotices } from '../../../test/support/citizen/notices.ts'
@@ -12,6 +14,10 @@ import { createFamily } from '../../../test/support/aid/jawaban.ts'
 import { act, createRegency, DESA, type OfficerName } from '../../../test/support/regency.ts'
 import { createWholeApp } from '../../../test/support/whole-app.ts'
 import { createCode } from '../../platform/lib/codes/crockford.ts'
+import { readFoto } from '../../core/foto/read-foto.ts'
+import { getRow } from '../../core/perkara/perkara-store.ts'
+import { addFoto } from '../../intake/usulan/public.ts'
+import { openTicket } from '../akses/ticket/holder.ts'
 import type { KodeKabar } from '../../core/kabar/kabar.ts'
 import { KABAR_RULES } from '../../core/kabar/kabar-rules.ts'
 import { insertKabar } from '../../core/kabar/kabar-store.ts'
@@ -100,6 +106,36 @@ test('proposed by a neighbour and found eligible, she gets one letter in her for
   assert.doesNotMatch(body + letter, /Darso|081299990000/)
   assert.doesNotMatch((await openCase(app, key)).body, /Memenuhi syarat/)
 })
+
+test('she and her proposer see none of each other’s notes and photos, and he none of the visitor’s', async () => {
+  const { key, perkara_id } = await askVisit('lain', 'Mbah Potret')
+  await advanceCase(regency, perkara_id, 'layak', 'langsung')
+  const own = readKey((await printAll())[0])
+  const { desk } = caseWeb(regency.setara)
+  const [his, hers] = [await hold(key), await hold(own)]
+  await desk.addFoto(his, await drawFoto('red'))
+  await desk.addFoto(hers, await drawFoto('green'))
+  const visitors = await drawFoto('blue')
+  await act(regency, 'asep', async (a) => addFoto(a, await getRow(a, perkara_id), visitors))
+  await (await openCase(app, own)).press('addBukti', { isi: 'Atap saya bocor.' })
+  const [toHim, toHer] = [await desk.read(his), await desk.read(hers)]
+  const sidesOf = ({ usulan }: typeof toHim) =>
+    usulan?.fotoList.map((one) => (one.isByPetugas ? 'visitor' : one.isFromLetter))
+  assert.deepEqual([sidesOf(toHim), sidesOf(toHer)], [[false], [true, 'visitor']])
+  assert.deepEqual([toHim.notes.length, toHer.notes.length], [0, 1])
+  for (const { foto_id } of toHer.usulan?.fotoList ?? [])
+    await assert.rejects(desk.readFoto(his, foto_id), { code: 'foto.tidak_ada' })
+})
+
+async function hold({ tiket, pin }: { tiket: string; pin: string }) {
+  return (await openTicket(regency.setara, tiket, pin)) ?? assert.fail(tiket)
+}
+
+async function drawFoto(background: string) {
+  const picture = sharp({ create: { width: 640, height: 480, channels: 3, background } })
+  const read = await readFoto(await picture.jpeg().toBuffer())
+  return 'galat' in read ? assert.fail(read.galat) : read
+}
 
 const ENDINGS = {
   layak: /memenuhi syarat/,

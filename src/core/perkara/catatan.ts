@@ -37,6 +37,8 @@ export interface NewCatatan {
   perkara: Pick<PerkaraRow, 'perkara_id' | 'akar_id' | 'individu_id' | 'kode_kabkota'>
   jenis: JenisCatatan | typeof EXCEPTED | typeof PROTECTION | typeof APPROACH | typeof EMERGENCY
   isi: string
+  /** It was sent with the ticket that a letter gave the person (outsider-tickets.ts). */
+  isFromLetter?: boolean
 }
 
 const MAX_CHARACTERS = 8_000
@@ -57,11 +59,12 @@ export async function recordCatatan(
     list.map(({ perkara }) => subjectOf(kind, perkara)),
   )
   const { petugas_id, peran } = act.actor
-  const rows = list.map(({ catatan_id, perkara, jenis, isi }) => {
+  const rows = list.map(({ catatan_id, perkara, jenis, isi, isFromLetter }) => {
     const { perkara_id, akar_id, kode_kabkota } = perkara
     const key = openedSubjectKey(act, subjectOf(kind, perkara))
     const isi_enc = act.keystore.encryptField(key, catatanCell(catatan_id), isi)
-    return { catatan_id, perkara_id, akar_id, jenis, isi_enc, petugas_id, peran, kode_kabkota }
+    const dari_surat = isFromLetter || null
+    return { catatan_id, perkara_id, akar_id, jenis, isi_enc, petugas_id, peran, dari_surat, kode_kabkota }
   })
   const written = await insertReturning<{ catatan_id: string }>(
     act.tx,

@@ -21,6 +21,8 @@ export interface Foto {
   hasSmall: boolean
   /** An officer added it; else somebody who holds the ticket. */
   isByPetugas: boolean
+  /** The person added it with the ticket that a letter gave her. */
+  isFromLetter: boolean
 }
 
 type OwnCaseRef = Pick<PerkaraRow, 'perkara_id' | 'akar_id' | 'individu_id' | 'kode_kabkota' | 'tenggat'>
@@ -30,7 +32,12 @@ type OwnCaseRef = Pick<PerkaraRow, 'perkara_id' | 'akar_id' | 'individu_id' | 'k
  * photo. Returns 'cukup' when the sender's side, officers or the ticket's holders, already has three.
  * Problem perkara.langkah_salah when the case has ended.
  */
-export async function addFoto(act: Act, perkara: OwnCaseRef, picture: NewFoto): Promise<'ada' | 'cukup'> {
+export async function addFoto(
+  act: Act,
+  perkara: OwnCaseRef,
+  picture: NewFoto,
+  isFromLetter = false,
+): Promise<'ada' | 'cukup'> {
   const { perkara_id, akar_id, kode_kabkota } = perkara
   const sidik = hashFoto(picture)
   const foto_id = uuidFrom(perkara_id, 'foto', sidik)
@@ -43,6 +50,7 @@ export async function addFoto(act: Act, perkara: OwnCaseRef, picture: NewFoto): 
   const { petugas_id, peran } = act.actor
   const row = {
     ...{ foto_id, perkara_id, akar_id, kode_kabkota, petugas_id, peran, urutan: known.length + 1 },
+    dari_surat: isFromLetter || null,
     ...(await sealFoto(act, { table: 'foto', foto_id, subject_id }, picture)),
   }
   // When two photos are added at once, the second violates the key `foto_urut`, and `runAct` retries it.
@@ -56,7 +64,7 @@ export async function addFoto(act: Act, perkara: OwnCaseRef, picture: NewFoto): 
 export async function listFoto(act: Act, perkara_id: string): Promise<Foto[]> {
   const { rows } = await sql<Foto>`
     select foto_id, waktu, isi_enc is not null as "isAda", kecil_enc is not null as "hasSmall",
-      petugas_id is not null as "isByPetugas"
+      petugas_id is not null as "isByPetugas", dari_surat is true as "isFromLetter"
     from foto where perkara_id = ${perkara_id} order by urutan`.execute(act.tx)
   return rows
 }

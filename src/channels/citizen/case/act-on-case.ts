@@ -4,6 +4,7 @@ import { submitKeberatan } from '../../../oversight/keberatan/submit-keberatan.t
 import { Problem } from '../../../platform/lib/problem.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import type { CaseAct } from '../../../core/perkara/act.ts'
+import { isLetterTicket } from '../../../core/perkara/citizen/outsider-tickets.ts'
 import { recordCatatan } from '../../../core/perkara/catatan.ts'
 import { getPerkara, getRow, type Perkara } from '../../../core/perkara/perkara-store.ts'
 import { readForm } from '../../../core/perkara/read-input.ts'
@@ -58,7 +59,8 @@ export async function actOnCase(
       if (isOpen !== (jenis === 'bukti')) throw new Problem('perkara.langkah_salah')
       const { isi = '' } = typedOf(WORDS, sent)
       // other words from the same page are another note
-      await recordCatatan(act, of.kind, [{ catatan_id: uuidFrom(sent.id, isi), perkara, jenis, isi }])
+      const note = { catatan_id: uuidFrom(sent.id, isi), perkara, jenis, isi } as const
+      await recordCatatan(act, of.kind, [{ ...note, isFromLetter: await isLetterTicket(act, holder) }])
       return {}
     }
     case 'submitKeberatan':

@@ -7,6 +7,7 @@ import { revokePersetujuan } from '../../../fieldwork/pendamping/client/revoke-p
 import type { CaseAct } from '../../../core/perkara/act.ts'
 import { getRow } from '../../../core/perkara/perkara-store.ts'
 import type { Receipt } from '../../../core/perkara/citizen/tiket.ts'
+import { isLetterTicket } from '../../../core/perkara/citizen/outsider-tickets.ts'
 import { audienceOf } from '../../../core/perkara/citizen/audience.ts'
 import { addFoto, readFoto } from '../../../intake/usulan/public.ts'
 import type { Penilaian } from '../../../measures/indikator/penilaian.ts'
@@ -14,6 +15,7 @@ import { proveOwn, type Shown } from '../../../benefits/log/receipt/prove-own.ts
 import { findLogReceipt } from '../../../benefits/log/receipt/receipt-store.ts'
 import { readPelayananPart } from '../pelayanan/read-own.ts'
 import { actOnCase, addToKeberatan, type SentForm } from './act-on-case.ts'
+import { listHoldersPhotos } from './read/own-photos.ts'
 import { dropPromises } from './read/drop-promises.ts'
 import { readErased } from './read/erased-case.ts'
 import { followBahasa } from './follow-bahasa.ts'
@@ -98,9 +100,14 @@ export function createCaseDesk(deps: ActDeps, acts: readonly CaseAct[]): CaseDes
         const perkara = await getRow(act, holder.akar_id)
         // somebody who proposed another person must not learn that the case has ended
         const tenggat = holder.pengusul === 'lain' ? act.now : perkara.tenggat
-        return addFoto(act, { ...perkara, tenggat }, foto)
+        return addFoto(act, { ...perkara, tenggat }, foto, await isLetterTicket(act, holder))
       }),
-    readFoto: (holder, foto_id) => run(holder, (act) => readFoto(act, holder.akar_id, foto_id)),
+    readFoto: (holder, foto_id) =>
+      run(holder, async (act) => {
+        if ((await listHoldersPhotos(act, holder)).every((one) => one.foto_id !== foto_id))
+          throw new Problem('foto.tidak_ada')
+        return readFoto(act, holder.akar_id, foto_id)
+      }),
     giveSurat: (holder, isNew) => run(holder, (act) => giveOwnSurat(act, holder, isNew)),
     readRank: (holder) => run(holder, (act) => readOwnRank(act, holder, acts)),
     rate: (holder, said) => run(holder, (act) => rateAid(act, holder, acts, said)),

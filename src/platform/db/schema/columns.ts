@@ -335,6 +335,7 @@ export const COLUMNS = {
     waktu: 'timestamp with time zone',
     kode_kabkota: 'text',
     segel: 'smallint',
+    dari_surat: 'boolean',
   },
   catatan_bantuan: {
     catatan_id: 'uuid',
@@ -568,6 +569,7 @@ export const COLUMNS = {
     waktu: 'timestamp with time zone',
     kode_kabkota: 'text',
     segel: 'smallint',
+    dari_surat: 'boolean',
   },
   foto_hunian: {
     foto_id: 'uuid',

@@ -3,6 +3,7 @@ import type { Act } from '../../../../platform/audit/act.ts'
 import type { CaseAct } from '../../../../core/perkara/act.ts'
 import { findOptions } from '../../../../core/perkara/options.ts'
 import { getPerkara, type Perkara } from '../../../../core/perkara/perkara-store.ts'
+import { isLetterTicket } from '../../../../core/perkara/citizen/outsider-tickets.ts'
 import { readPencatatan } from '../../../../core/perkara/recorded/read-pencatatan.ts'
 import { type Kind, listCitizenKinds } from '../../../../core/perkara/steps.ts'
 import { wordsCell, subjectOf } from '../../../../core/perkara/write-steps.ts'
@@ -92,7 +93,7 @@ export async function readOwnCase(act: Act, holder: Holder, acts: readonly CaseA
     end: part.end ?? null,
     steps: findHeard(history, shown.untrue, (id) => (id === perkara.perkara_id ? audience : child?.audience)),
     luar: act.luar,
-    notes: await findNotes(act, perkara),
+    notes: await findNotes(act, perkara, hasUsulan && (await isLetterTicket(act, holder))),
     ...(await readReason(act, perkara, audience, told)),
     words: told && (await openWords(act, of.kind, perkara, told)),
     reply: await readReply(act, of.kind, perkara, audience, own),
@@ -107,7 +108,7 @@ export async function readOwnCase(act: Act, holder: Holder, acts: readonly CaseA
     ...(await readAboutPerson(act, perkara, holder, audience, access)),
     kantor: await findKantor(act, kode_kabkota),
     kantorDesa: hasUsulan ? await findKantor(act, kode_kabkota, perkara.kode_desa) : null,
-    usulan: hasUsulan ? await readUsulanPart(act, perkara, rujukan?.part ?? null) : null,
+    usulan: hasUsulan ? await readUsulanPart(act, perkara, holder, rujukan?.part ?? null) : null,
     bantuan,
     saya,
     ...part.answer,
@@ -284,11 +285,15 @@ async function openWords(
 }
 
 /** Only the holder's own: the history says "you" of each. */
-async function findNotes(act: Act, { perkara_id, kode_kabkota }: Perkara): Promise<OwnCase['notes']> {
+async function findNotes(
+  act: Act,
+  { perkara_id, kode_kabkota }: Perkara,
+  isFromLetter: boolean,
+): Promise<OwnCase['notes']> {
   const { rows } = await sql<OwnCase['notes'][number]>`
     select jenis, waktu from catatan
     where perkara_id = ${perkara_id} and kode_kabkota = ${kode_kabkota} and jenis not in ('pernyataan', 'dikecualikan', 'perlindungan')
-      and peran = ${act.actor.peran}
+      and peran = ${act.actor.peran} and (dari_surat is true) = ${isFromLetter}
     order by waktu`.execute(act.tx)
   return rows
 }

@@ -1,7 +1,9 @@
 import type { Act } from '../../../../platform/audit/act.ts'
 import type { Perkara } from '../../../../core/perkara/perkara-store.ts'
 import { findProgramsOf } from '../../../../benefits/program/public.ts'
-import { listFoto, type Usulan } from '../../../../intake/usulan/public.ts'
+import type { Usulan } from '../../../../intake/usulan/public.ts'
+import type { Holder } from '../../../../administration/akses/ticket/holder.ts'
+import { listHoldersPhotos } from './own-photos.ts'
 import type { RujukanPart, UsulanPart } from '../own-case.ts'
 import { findPendampingOfCase } from '../../../../fieldwork/pendamping/client/persetujuan-store.ts'
 
@@ -9,6 +11,7 @@ import { findPendampingOfCase } from '../../../../fieldwork/pendamping/client/pe
 export async function readUsulanPart(
   act: Act,
   perkara: Perkara,
+  holder: Holder,
   rujukan: RujukanPart | null,
 ): Promise<UsulanPart> {
   const { jenis_usulan, program } = perkara.rinci as Usulan
@@ -17,6 +20,6 @@ export async function readUsulanPart(
     isDaerah: program !== null && (await findProgramsOf(act, perkara.kode_kabkota)).includes(program),
     rujukan,
     pendamping: await findPendampingOfCase(act, perkara),
-    fotoList: await listFoto(act, perkara.perkara_id),
+    fotoList: await listHoldersPhotos(act, holder),
   }
 }
