@@ -15,6 +15,8 @@ export interface Stored
   ulangan: number
   berlaku: boolean
   isDecided: boolean
+  /** Of a failure: when two officers decided it. */
+  decidedAt?: Date | null
   /** When two officers last denied a month of it, and whether they have denied all. */
   deniedAt?: Date | null
   isDenied?: boolean

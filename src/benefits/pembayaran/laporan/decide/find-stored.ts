@@ -27,7 +27,7 @@ export async function findStoredReports(
       p.program, p.periode, p.keadaan, p.arti, p.kata_pengirim, p.tanggal, p.jumlah, p.lewat, p.jatuh_tempo, p.jumlah_bulan, p.berkas_id,
       p.kata_pengirim_enc, p.tanggal_ragu, p.baris, p.kiriman_id, p.mitra_id, p.ulangan, p.ditandai, p.berlaku,
       coalesce(p.putusan_susulan <> 'menunggu', false) or p.disangkal_pada is not null as "isDecided",
-      p.disangkal_pada as "deniedAt", ${isDeniedSql('p')} as "isDenied"
+      p.diputus_pada as "decidedAt", p.disangkal_pada as "deniedAt", ${isDeniedSql('p')} as "isDenied"
     from (${of('individu_id', people)} union all ${of('keluarga_id', families)}) p
     left join (select individu_id, digabung_ke, kode_kabkota from individu where kode_kabkota = ${kode_kabkota}) d
       on d.individu_id = p.disebut_id and d.kode_kabkota = p.kode_kabkota
