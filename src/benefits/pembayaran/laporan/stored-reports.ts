@@ -4,6 +4,7 @@ import { byIdsSql, uuidArray } from '../../../platform/db/statements/by-ids.ts'
 import { addPeriode } from '../../../core/periode/wib.ts'
 import { MONTHS_IN } from '../../../core/aturan/owed-months.ts'
 import type { KodeKeadaan } from '../keadaan.ts'
+import { regencyOfCode } from '../../../core/kepesertaan/anggaran.ts'
 import { openRemark, openTexts } from '../../../core/kepesertaan/payment-texts.ts'
 import { divideReports, type Reporting } from './divide-reports.ts'
 import { FAILURE_DECISION, meansCalledPaid, meansFailed, type ReportStatus } from '../meaning/meaning.ts'
@@ -108,16 +109,22 @@ export async function readReports(
   }
   const reports = new Map<string, StoredReport[]>()
   for (const [id, own] of Map.groupBy(rows, ({ pemilik_id }) => pemilik_id))
-    reports.set(id, own.length === 1 ? own : holdRetried(groupSame(own).flatMap(joinRows)).toSorted(byTime))
+    reports.set(
+      id,
+      own.length === 1 ? own : holdRetried(groupSame(own).flatMap(joinRows), program).toSorted(byTime),
+    )
   await divideReports(act, scheme, [...reports.values()].flat())
   return reports
 }
 
-/** A worded failure is not sent again while a later report calls it paid, even one that does not count. */
-function holdRetried(reports: StoredReport[]): StoredReport[] {
+/**
+ * A worded failure is not sent again while a later report calls an amount paid, even one that does not count. Without an amount
+ * the head decides, except in a programme made by form, where a failure asks for no such decision.
+ */
+function holdRetried(reports: StoredReport[], program: string): StoredReport[] {
   const calledPaid = new Map(
     reports
-      .filter(meansCalledPaid)
+      .filter((one) => meansCalledPaid(one) && (one.jumlah !== null || regencyOfCode(program) !== null))
       .toSorted(byTime)
       .map(({ periode, tanggal }) => [periode, tanggal]),
   )

@@ -15,7 +15,7 @@ import { findPaidElsewhere } from './paid-elsewhere.ts'
 import { listPeriods, listSchemes, periodOf, type Scheme } from './scheme.ts'
 
 /** Raise it when the rules of reconciliation change, so that every period is counted again. */
-const RULES = 9
+const RULES = 10
 
 /** A programme's periods that must be counted, each with the digest of its sources. */
 export interface Stale {

@@ -16,6 +16,7 @@ import { isDecidedMonthly, nameOfProgram, SERVED } from '../../../core/aturan/lo
 import { type Debt, findDebts, oweDebt } from '../../penetapan/public.ts'
 import { enqueueRecount } from '../../../core/kepesertaan/enqueue-recount.ts'
 import { findUsul } from '../../../core/perkara/approval/usul-store.ts'
+import { formatReportDay } from '../format-status.ts'
 import { lockReports } from '../laporan/sending.ts'
 import { type Failure, findFailures } from './find-failures.ts'
 import { enqueueArrears, oweArrears } from '../../../core/kepesertaan/hak/arrears.ts'
@@ -171,6 +172,7 @@ async function aboutDebt(act: Act, typed: Readonly<Record<string, unknown>>): Pr
   const unpaid = sumBy(lines, ({ line }) => line.outstanding || (line.writeOff?.jumlah ?? 0))
   const jumlah = failures.length > 0 ? sumBy(failures, (one) => one.jumlah ?? NaN) : unpaid
   const last = lines[0]?.line.reports.at(-1)?.of
+  const [later] = failures.flatMap(({ calledPaid }) => calledPaid ?? [])
   const title = nameOfProgram(program)
   const rows = [
     [say('program'), title],
@@ -179,6 +181,9 @@ async function aboutDebt(act: Act, typed: Readonly<Record<string, unknown>>): Pr
     ...(failures.length > 0
       ? []
       : [[say('buku.laporan'), last ? tellStatus(last) : say('buku.tanpa_laporan')]]),
+    ...(later
+      ? [[say('susulan.kabar_sesudahnya'), `${formatReportDay(later)}: ${later.kata_pengirim}`]]
+      : []),
   ]
   return {
     title,

@@ -8,7 +8,8 @@ import { findBalances } from './balance.ts'
 import type { KodeKeadaan } from '../keadaan.ts'
 import type { Claim } from './claims.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
-import { IS_WAITING_FAILURE } from '../meaning/meaning.ts'
+import { IS_WAITING_FAILURE, meansCalledPaid } from '../meaning/meaning.ts'
+import type { StoredReport } from '../laporan/stored-reports.ts'
 
 /** A month whose payment, or a part of it, was reported failed or returned, as it would be owed again. */
 export interface Failure extends Owed {
@@ -21,6 +22,8 @@ export interface Failure extends Owed {
   keadaan: KodeKeadaan
   /** Rupiah that did not arrive, if known. */
   jumlah: number | null
+  /** A later report that calls it paid, and does not count. */
+  calledPaid: StoredReport | undefined
 }
 
 /** The waiting reports about the same months of a programme. */
@@ -60,10 +63,21 @@ export async function findFailures(
             dari: reported.periode,
             sejak,
             keadaan: keadaan === 'dikembalikan' ? keadaan : 'gagal_omspan',
+            calledPaid: findCalledPaid(claim, failure.waiting),
           })
       }
   }
   return failures
+}
+
+function findCalledPaid({ reports, shares }: Claim, waiting: readonly string[]): StoredReport | undefined {
+  const failed = shares.findLast(({ ids }) => ids.some((id) => waiting.includes(id)))?.of
+  if (!failed) return undefined
+  return reports
+    .get(failed.pemilik_id)
+    ?.findLast(
+      (one) => meansCalledPaid(one) && one.periode === failed.periode && one.tanggal >= failed.tanggal,
+    )
 }
 
 export function hasGoneOut({ isLine, keluar }: Claim): boolean {
@@ -75,7 +89,7 @@ export function oweAgain(
   claim: Claim,
   { jumlah, isWhole, waiting }: NonNullable<Claim['failure']>,
   others: readonly Claim[],
-): Omit<Failure, 'dari' | 'sejak' | 'keadaan'> {
+): Omit<Failure, 'dari' | 'sejak' | 'keadaan' | 'calledPaid'> {
   const { keluarga_id, individu_id } = claim.keluar ?? claim
   const again = { ...claim, keluarga_id, individu_id, jumlah, reportIds: waiting }
   const dasar_id = uuidFrom(claim.susulan_id, ...waiting)

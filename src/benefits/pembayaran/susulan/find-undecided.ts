@@ -100,7 +100,10 @@ function describe(debts: Debt[], failures: Failure[]): Undecided[] {
   ]
 }
 
-/** A payee who is dead, protected or gone needs a decision of their own, and so does a report that two decisions share. */
+/**
+ * A payee who is dead, protected or gone needs a decision of their own. So does a report that two decisions share, or that a later
+ * one calls paid.
+ */
 async function setApart(act: Act, all: readonly Undecided[]): Promise<Undecided[]> {
   const kode_kabkota = ownKabkota(act)
   const individuIds = all.map(({ individu_id }) => individu_id)
@@ -112,7 +115,8 @@ async function setApart(act: Act, all: readonly Undecided[]): Promise<Undecided[
   const uses = Map.groupBy(all.flatMap(listReports), (id) => id)
   return all.map((one) => {
     const isShared = listReports(one).some((id) => uses.get(id)?.length !== 1)
-    return ordinary.has(one.individu_id) && !isShared ? one : { ...one, cause: null }
+    const isCalledPaid = one.failures.some(({ calledPaid }) => calledPaid)
+    return ordinary.has(one.individu_id) && !isShared && !isCalledPaid ? one : { ...one, cause: null }
   })
 }
 
