@@ -190,6 +190,7 @@ async function upload(rows: readonly string[]) {
   const table = ['nik;program;periode;keadaan;tanggal;jumlah;Jatuh Tempo;Jumlah Bulan', ...rows].join('\n')
   const sent = {
     peristiwa_id: uuidFrom(table),
+    bacaan: { 'kolom.5': 'jumlah', 'semua.ralat': 'tidak' },
     berkas_pembayaran: await berkas.put(Buffer.from(table), 'expires'),
   }
   return ask('agus', 'POST', '/api/v1/pembayaran/recordPembayaran', sent)

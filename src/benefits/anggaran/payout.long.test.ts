@@ -129,6 +129,7 @@ async function report(row: Transfer | undefined, status: string, tanggal = DAY):
   const table = Buffer.from([Object.keys(filled), Object.values(filled)].map(csvLine).join(''))
   await post(['hendra'], 'pembayaran/recordPembayaran', {
     berkas_pembayaran: await regency.setara.berkas.put(table, 'expires'),
+    bacaan: { 'semua.ralat': 'tidak' },
   })
 }
 

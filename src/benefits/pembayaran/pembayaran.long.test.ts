@@ -85,7 +85,11 @@ const HEAD = 'nik;program;periode;keadaan;tanggal;jumlah;lewat'
 let files = 0
 async function upload(table: string | Buffer, who: OfficerName = 'agus', bacaan = {}) {
   const berkas_pembayaran = await berkas.put(Buffer.from(table), 'expires')
-  const sent = { peristiwa_id: uuidFrom('berkas', String((files += 1))), berkas_pembayaran, bacaan }
+  const sent = {
+    peristiwa_id: uuidFrom('berkas', String((files += 1))),
+    berkas_pembayaran,
+    bacaan: { 'semua.ralat': 'tidak', ...bacaan },
+  }
   const { statusCode, body } = await ask(who, 'POST', '/api/v1/pembayaran/recordPembayaran', sent)
   // laporan.long.test.ts is about the findings
   const isFinding = (name: string) => ['daftar_temuan', 'temuan_berkas'].includes(name)

@@ -208,7 +208,7 @@ test('news of aid that a list gives to a sealed wife is hers alone, however the 
   const report = async (tanggal: string) => {
     const table = `nik;program;periode;keadaan;tanggal;jumlah\n${acuan};BPNT;2026-11;dibayar;${tanggal};200000`
     const berkas_pembayaran = await regency.setara.berkas.put(Buffer.from(table), 'expires')
-    const sent = { peristiwa_id: randomUUID(), berkas_pembayaran }
+    const sent = { peristiwa_id: randomUUID(), berkas_pembayaran, bacaan: { 'semua.ralat': 'tidak' } }
     const { hasil } = (await ask('agus', 'POST', '/api/v1/pembayaran/recordPembayaran', sent)).json()
     return [hasil.pembayaran_dicatat, hasil.sudah_tercatat]
   }

@@ -150,7 +150,10 @@ export async function createOffice(t: TestContext, program: 'PKH' | 'BPNT', isAl
       )
       const table = ['nik;program;periode;keadaan;tanggal;jumlah', ...lines].join('\n')
       const berkas_pembayaran = await regency.setara.berkas.put(Buffer.from(table), 'expires')
-      await post('agus', 'pembayaran/recordPembayaran', { berkas_pembayaran })
+      await post('agus', 'pembayaran/recordPembayaran', {
+        berkas_pembayaran,
+        bacaan: { 'kolom.5': 'jumlah', 'semua.ralat': 'tidak' },
+      })
       return listAmounts(rows)
     },
     /** Owed, outstanding and excess after the night's job. */

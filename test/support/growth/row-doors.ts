@@ -94,7 +94,11 @@ function tableDoor(path: string, { oleh, field, head, line, more, after, ...trai
       const bytes = csvOf(sending, head, (row, n) => line(row, n, sending))
       if (sending.isAgain) await preview(sending, oleh[0], path, { ...others, [field]: bytes })
       const file = await sending.regency.setara.berkas.put(bytes, 'expires')
-      const sent = { ...others, peristiwa_id, [field]: file, bacaan: { keliru: 'lewati' } }
+      const bacaan = {
+        keliru: 'lewati',
+        ...(field === 'berkas_pembayaran' && { 'semua.ralat': 'tidak', 'kolom.6': 'jumlah' }),
+      }
+      const sent = { ...others, peristiwa_id, [field]: file, bacaan }
       const status = await call(sending, oleh, path, sent)
       if (status === 200) await after?.(sending, peristiwa_id)
       return status

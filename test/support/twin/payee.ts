@@ -79,7 +79,11 @@ export async function createScene(register: Register, { isAlone, fate }: { isAlo
     async reportDecember({ nik }: Pick<Sought, 'nik'>, tanggal: string): Promise<void> {
       const table = `nik,program,periode,keadaan,tanggal,jumlah\n${nik},BPNT,2026-12,dibayar,${tanggal},200000`
       const berkas_pembayaran = await register.setara.berkas.put(Buffer.from(table), 'expires')
-      const sent = { peristiwa_id: uuidFrom('bayar', tanggal), berkas_pembayaran }
+      const sent = {
+        peristiwa_id: uuidFrom('bayar', tanggal),
+        berkas_pembayaran,
+        bacaan: { 'semua.ralat': 'tidak' },
+      }
       await askAs(register, 'kepala_opd', '/api/v1/pembayaran/recordPembayaran', sent)
     },
     async complain(): Promise<void> {

@@ -90,5 +90,6 @@ async function report(world: World, rows: readonly Payment[]): Promise<void> {
   if (rows.length === 0) return
   await world.office.post('agus', 'pembayaran/recordPembayaran', {
     berkas_pembayaran: await upload(world, formatTable(rows)),
+    bacaan: { 'semua.ralat': 'tidak' },
   })
 }

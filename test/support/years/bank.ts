@@ -30,6 +30,8 @@ const COLUMNS = [
   'keterangan',
 ] as const
 
+/** Unless it is a correction, a file adds to the others, and its amounts are meant. */
+const ADDITION = { 'semua.ralat': 'tidak', [`kolom.${COLUMNS.indexOf('jumlah')}`]: 'jumlah' }
 const CORRECTION = { 'semua.ralat': 'ya' }
 /** The head is asked about an odd remark, and lets its row count. */
 const KEEP_ROWS = { 'periksa.isi': 'lewati' }
@@ -153,7 +155,7 @@ export class Bank {
     const berkas_pembayaran = await this.#office.regency.setara.berkas.put(Buffer.from(table), 'expires')
     await this.#office.post(officersOf(kode).head, 'pembayaran/recordPembayaran', {
       berkas_pembayaran,
-      bacaan: { ...KEEP_ROWS, ...answers },
+      bacaan: { ...KEEP_ROWS, ...ADDITION, ...answers },
     })
   }
 

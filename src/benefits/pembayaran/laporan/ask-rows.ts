@@ -63,7 +63,7 @@ export function askCorrection(
   return known > 0 ? asked : asked.map((one) => ({ ...one, teks: say('tabel.pembayaran.ralat.mirip') }))
 }
 
-/** For undated payments that equal a stored one while as much is still owed. */
+/** For undated payments and failures that equal a stored one while the money is still owed. */
 export function askInstalment(
   { count, first }: { count: number; first: readonly Differing[] },
   answers: TableAnswers,

@@ -88,7 +88,7 @@ async function upload(table: string | Buffer, bacaan: object = {}, who: OfficerN
   const sent = await ask(who, 'POST', '/api/v1/pembayaran/recordPembayaran', {
     peristiwa_id,
     berkas_pembayaran,
-    bacaan: { 'periksa.isi': 'lewati', 'periksa.keadaan': 'lewati', ...bacaan },
+    bacaan: { 'periksa.isi': 'lewati', 'periksa.keadaan': 'lewati', 'semua.ralat': 'tidak', ...bacaan },
   })
   assert.equal(sent.statusCode, 200, sent.body)
   return { ...sent.json().hasil, berkas_id: peristiwa_id }

@@ -18,6 +18,8 @@ export interface PaymentRow extends RowPlace, ReportStatus {
   periode: string
   /** The status as the sender wrote it, when `keadaan` is `lain`. */
   kata_pengirim: string | null
+  /** Of a paid row: its word, such as BERHASIL, if that means paid only beside an order. */
+  successWord?: string
   tanggal: string
   /**
    * `kosong`: it was paid on a day that only fills its cell. `berkas`: it has no day but its file's.

@@ -12,6 +12,7 @@ import { formatPeriode } from '../../../core/periode/calendar.ts'
 import { defineOfficeAct } from '../../../core/perkara/act.ts'
 import { LargeFileField, TABLE_FILES } from '../../../core/perkara/fields.ts'
 import type { Section } from '../../../core/perkara/look.ts'
+import { isByProgram } from '../../../core/table/sheet-answers.ts'
 import type { Answered } from '../../../core/table/table-act.ts'
 import type { Reading } from '../../../core/table/table-reading.ts'
 import {
@@ -64,7 +65,7 @@ type Input = Answered & { peristiwa_id: string; [FILE_FIELD]: string }
 /**
  * Stores what a programme says about its payments: a table with the columns of `COLUMNS`. Each error has its row and column; unless
  * wrong rows are to be skipped, nothing is then stored. Rows that are known already change nothing; rows about unknown people are named, and are read again
- * when the file is sent again. Problem masukan.tidak_sah.
+ * when the file is sent again. Problem masukan.tidak_sah, also while a question about its rows is open.
  */
 export const recordPembayaran = defineOfficeAct('pembayaran', 'recordPembayaran', {
   correction: { by: 'reverseLaporan', text: 'laporan' },
@@ -82,15 +83,16 @@ export const recordPembayaran = defineOfficeAct('pembayaran', 'recordPembayaran'
   table: { field: FILE_FIELD, open: openAsking, openFile: (act, input) => openFile(act, fileOf(input)) },
   async preview(act, input, sheet) {
     const tried = await tryFile(act, input)
-    // only a page asks: a program that does not answer has sent an addition
-    if (tried.questions.some(isOpenQuestion))
-      throw new TableProblem({ [FILE_FIELD]: 'galat.tabel_bertanya' }, tried.questions)
+    requireAnswers(tried)
     const programs = await openPrograms(act)
     if (sheet) markPayments(sheet, tried, programs)
     return formatTrial(tried, programs)
   },
   async run(act, input) {
-    const stored = await storeFile(act, fileOf(input))
+    const file = fileOf(input)
+    const stored = await storeFile(act, file)
+    // a page has asked in its preview
+    if (isByProgram(file.bacaan ?? {})) requireAnswers(stored)
     results.set(act.tx, { key: JSON.stringify(input), stored })
     const { dicatat, unknown, misnamed, findings } = stored
     // the only note may be about a protected person
@@ -106,6 +108,12 @@ export const recordPembayaran = defineOfficeAct('pembayaran', 'recordPembayaran'
     }
   },
 })
+
+/** The problem rolls back what was stored. */
+function requireAnswers({ questions }: StoredFile): void {
+  if (questions.some(isOpenQuestion))
+    throw new TableProblem({ [FILE_FIELD]: 'galat.tabel_bertanya' }, questions)
+}
 
 interface ReadNews extends Static<TObject<typeof FILE_RESULT>> {
   dicatat: number
@@ -156,11 +164,12 @@ function listWarnings({
 }: StoredFile): string[] {
   const held = HELD.filter((kind) => findings.some(({ jenis }) => jenis === kind))
   const isByAccount = summary.first.some(({ nik, rekening }) => nik === '' && rekening)
-  const { unchecked } = summary
+  const { unchecked, unordered } = summary
   return [
     early,
     questions.some((one) => one.parameter === INSTALMENT && isOpenQuestion(one)) &&
       say('lihat_laporan.cicilan', { jumlah: instalments.count }),
+    unordered.length > 0 && say('lihat_laporan.belum_keluar', { baris: tellPlaces(unordered) }),
     ...UNLISTED.map(
       (hal) => unlisted[hal] > 0 && say('lihat_laporan.bukan_penerima', { hal, jumlah: unlisted[hal] }),
     ),

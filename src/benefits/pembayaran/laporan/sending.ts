@@ -15,7 +15,7 @@ export interface Sending {
   mitra_id: string | null
   /** A row that differs from a stored one replaces it. */
   isCorrection: boolean
-  /** An undated payment that repeats one of another day is a second one, where as much is still owed. */
+  /** An undated payment or failure that repeats one of another day is a second one, where the money is still owed. */
   hasInstalments: boolean
   /** Ticks on a list: each says all about its place. */
   isCash: boolean

@@ -38,6 +38,8 @@ import { markRedirected } from './transfer/mark-redirected.ts'
 import { matchTransfers } from './transfer/match-transfers.ts'
 import { openTransfers } from './transfer/open-transfers.ts'
 import { withdrawOmitted } from './store/withdraw-omitted.ts'
+import { requireOwnOrder } from '../meaning/require-own-order.ts'
+import { isByProgram } from '../../../core/table/sheet-answers.ts'
 import { findEarlyWarning } from './find-early.ts'
 import { findUnlisted } from './person/find-unlisted.ts'
 import { isChecked } from '../../../core/table/checks/act-checks.ts'
@@ -93,6 +95,7 @@ export async function storeFile(act: Act, file: SentFile, isTrial = false): Prom
     isSamePerson: (row) => sending.mitra_id === null && isSamePerson(row, answers),
   }
   const tally = createRowTally()
+  const { summary } = read
   const isPage = sending.mitra_id === null && isChecked(reading)
   for (const batch of batches) {
     const { rows, wrong } = await unmaskRows(act, batch)
@@ -100,11 +103,13 @@ export async function storeFile(act: Act, file: SentFile, isTrial = false): Prom
     read.summary.count -= wrong.length
     tally.unmasked += rows.filter(({ masked }) => masked).length
     const matched = await matchTransfers(act, rows, programs, !('semua.periode' in reading.answers))
-    if (rows.length > 0) await storeBatch(act, matched, { sender, sending, tally, programs, isPage })
+    if (rows.length > 0) await storeBatch(act, matched, { sender, sending, tally, summary, programs, isPage })
   }
   refuseRows(reading, DOOR, { sound: read.summary.count, wrong: read.wrong })
   const { named, differing, ...counts } = sortRowTally(tally, reading)
-  const extent = { size: read.summary.count, hasSkipped: read.wrong.length > 0 }
+  const isAsked =
+    isTrial || (sending.mitra_id === null && isByProgram(answers) && answers[CORRECTION] !== 'tidak')
+  const extent = { size: read.summary.count, hasSkipped: read.wrong.length > 0, isAsked }
   const omitted = await withdrawOmitted(act, sending, extent)
   if (!isTrial) {
     requireLetter(FILE_FIELD, file, tally.counted)
@@ -148,9 +153,13 @@ async function storeBatch(act: Act, rows: readonly PaymentRow[], storing: FileSt
     const about = await attributeRows(act, some, sender)
     await markRedirected(act, about, storing.programs)
     const reports = about.flatMap(({ report }) => report ?? [])
+    const readRows = new Map(reports.map((report) => [report, report.row]))
+    await requireOwnOrder(act, reports)
     const decided = await decideReports(act, await placeReports(act, reports), sending)
-    for (const outcome of await storeReports(act, decided, sending))
-      outcomes.set(outcome.placed.report.row, outcome)
+    for (const outcome of await storeReports(act, decided, sending)) {
+      const { report } = outcome.placed
+      outcomes.set(readRows.get(report) ?? report.row, outcome)
+    }
     return about
   }
   const implied = listImplied(rows)

@@ -4,6 +4,7 @@ import type { Column } from './read/payment-table.ts'
 import type { PaymentRow } from './payment-row.ts'
 import { type Differing, type Misnamed, SHOWN } from './ask-rows.ts'
 import type { Attributed, Sender, Outcome } from './report-types.ts'
+import { notePaymentUnordered, type PaymentSummary } from './read/payment-summary.ts'
 import type { Programs } from './programs.ts'
 import { addTouched, type Sending } from './sending.ts'
 import type { Unlisted } from './person/find-unlisted.ts'
@@ -62,17 +63,20 @@ export interface FileStoring {
   sender: Sender
   sending: Sending
   tally: RowTally
+  summary: PaymentSummary
   programs: Programs
   isPage: boolean
 }
 
 export function tallyRow(
-  { row, isTold, otherName }: Attributed,
+  { row: read, isTold, otherName }: Attributed,
   outcome: Outcome | undefined,
   storing: FileStoring,
   unlisted: Unlisted | undefined,
 ): void {
   const { sender, sending, tally } = storing
+  const row = isTold && outcome ? outcome.placed.report.row : read
+  if (row.keadaan !== read.keadaan) notePaymentUnordered(storing.summary, row)
   const { baris, lembar, nama = '' } = row
   if (outcome) addTouched(sending.touched, outcome.placed.report.one.kode_kabkota, row, isTold)
   if (row.isImplied) return isTold && outcome ? countRival(row, outcome, storing) : undefined

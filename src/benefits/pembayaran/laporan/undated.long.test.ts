@@ -47,7 +47,11 @@ const HEAD = 'nik,program,periode,status,jumlah'
 
 async function send(lines: string[], bacaan: object) {
   const berkas_pembayaran = await regency.setara.berkas.put(Buffer.from(lines.join('\n')), 'expires')
-  const input = { peristiwa_id: randomUUID(), berkas_pembayaran, bacaan }
+  const input = {
+    peristiwa_id: randomUUID(),
+    berkas_pembayaran,
+    bacaan: { 'semua.ralat': 'tidak', 'semua.cicilan': 'tidak', ...bacaan },
+  }
   const sent = await ask('agus', 'POST', '/api/v1/pembayaran/recordPembayaran', input)
   assert.equal(sent.statusCode, 200, sent.body)
   return sent.json().hasil

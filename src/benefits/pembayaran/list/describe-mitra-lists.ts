@@ -45,7 +45,7 @@ const ANSWERS = {
     '`ya`: a row that differs from one of your earlier rows replaces it. Otherwise it is an addition.',
   ),
   'semua.cicilan': answer(
-    '`ya`: a paid row without a date that equals an earlier one is a second instalment, if as much is still owed. Otherwise it is a repeat.',
+    '`ya`: a row without a date that equals an earlier one is a second instalment, if as much is still owed, or a second failure, if the money was sent again. Otherwise it is a repeat.',
   ),
   'semua.pengganti': answer('`tidak`: a replacement only collected the money for the first recipient.'),
   'semua.keterangan': answer(

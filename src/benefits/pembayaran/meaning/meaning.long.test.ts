@@ -2,16 +2,18 @@ import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { test, type TestContext } from 'node:test'
 import { sql } from 'kysely'
-import type { Family } from '../../../../test/support/aid/jawaban.ts'
+import { createFamily, type Family } from '../../../../test/support/aid/jawaban.ts'
 import { createMitra, createMitraApp } from '../../../../test/support/aid/mitra.ts'
 import { createOffice } from '../../../../test/support/aid/paying-office.ts'
 import { textOf } from '../../../../test/support/pages/visitor.ts'
 import { reportDeath } from '../../../../test/support/records/kematian.ts'
-import { act, actor } from '../../../../test/support/regency.ts'
+import { act, actor, DESA, DESA_LAIN } from '../../../../test/support/regency.ts'
+import { isOpenQuestion, type TableQuestion } from '../../../platform/lib/formats/table/table-question.ts'
 import { compareReports } from '../../log/compare/compare-reports.ts'
 import { runRecount } from '../reconcile/recount.ts'
 import { readTotals } from '../reconcile/totals.ts'
-import { findUndecided } from '../susulan/find-undecided.ts'
+import { findUndecided, groupRounds } from '../susulan/find-undecided.ts'
+import { decideAddress } from '../susulan/look-susulan.ts'
 import { runArrears } from '../susulan/follow-arrears.ts'
 import { statusWordWork } from './ask-meaning.ts'
 import { giveMeanings } from './give-meanings.ts'
@@ -38,6 +40,11 @@ function tableOf(rows: readonly Row[]): string {
   return ['nik,program,periode,keadaan,tanggal,jumlah', ...lines].join('\n')
 }
 
+function listOpen({ body }: { body: string }): string[] {
+  const { pertanyaan = [] }: { pertanyaan?: TableQuestion[] } = JSON.parse(body)
+  return pertanyaan.filter(isOpenQuestion).map(({ parameter }) => parameter)
+}
+
 async function createDesk(t: TestContext) {
   const office = await createOffice(t, 'BPNT', true)
   const { regency, post, ask } = office
@@ -49,6 +56,11 @@ async function createDesk(t: TestContext) {
   return {
     ...office,
     upload,
+    async takeFirstVillage(): Promise<void> {
+      const list = { program, periode, wilayah: DESA, isi_daftar: 'semua', bentuk: 'csv' }
+      const id = await post('hendra', 'penerima/takePenerima', list)
+      await ask('hendra', 'GET', `/petugas/penerima/${id}/daftar.csv`)
+    },
     async byTwo(path: string, fields: object, pair = ['hendra', 'budi'] as ('hendra' | 'budi')[]) {
       const peristiwa_id = randomUUID()
       for (const who of pair)
@@ -56,7 +68,10 @@ async function createDesk(t: TestContext) {
     },
     async report(...rows: Row[]): Promise<void> {
       const berkas_pembayaran = await regency.setara.berkas.put(Buffer.from(tableOf(rows)), 'expires')
-      await post('agus', 'pembayaran/recordPembayaran', { berkas_pembayaran })
+      await post('agus', 'pembayaran/recordPembayaran', {
+        berkas_pembayaran,
+        bacaan: { 'semua.ralat': 'tidak' },
+      })
     },
     countUndecided: async () => (await act(regency, 'hendra', (own) => findUndecided(own))).length,
     /** After the night's jobs: paid, outstanding, cancelled and excess in thousands. */
@@ -106,6 +121,122 @@ test('for each word of failure, the living are paid again once, and the account 
   assert.deepEqual(await sumUp(), [all, 0, all, 0])
   assert.equal(await countUndecided(), 0)
   assert.deepEqual(await act(regency, 'sistem', (own) => compareReports(own, '3201')), [])
+})
+
+test('one failure in any two wordings is sent again once', async (t) => {
+  const { regency, add, decide, take, report, byTwo, sumUp, countUndecided } = await createDesk(t)
+  // each code and each meaning, beside words of its own kind and of every other
+  const words = ['RETUR', 'RETUR BANK', 'GAGAL OMSPAN', 'GAGAL', 'Ditolak']
+  const pairs: [Family, string, string][] = []
+  for (const first of words)
+    for (const second of words.filter((one) => one !== first))
+      pairs.push([await add(`Ganda ${String.fromCharCode(97 + pairs.length)}`), first, second])
+  await decide(periode)
+  await take()
+  await report(...pairs.map(([one, first]): Row => [one, first, 200_000, '2026-12-20']))
+  const decided = await act(regency, 'hendra', (own) => findUndecided(own))
+  for (const [sebab_susulan, own] of Map.groupBy(decided, ({ cause }) => cause))
+    await byTwo('penerima/decideSusulanBulk', {
+      sebab_susulan,
+      jumlah_susulan: own.length,
+      putusan_susulan: 'terutang',
+    })
+  assert.equal((await take('susulan')).length, pairs.length)
+  const reworded = (day: string): Row[] => pairs.map(([one, , second]) => [one, second, 200_000, day])
+  const areReturns = (n: number) => pairs[n]?.slice(1).every((word) => String(word).startsWith('RETUR'))
+  const history = pairs.map(([one, first]): Row => [one, first, 200_000, '2026-12-20'])
+  for (const rows of [
+    reworded('2026-12-20'),
+    // two returns in one file are two sums
+    [...history, ...reworded('2026-12-20').filter((_, n) => !areReturns(n))],
+    // the money of a failed transfer comes back some days later, though before anybody has sent it again
+    reworded('2026-12-22').filter((_, n) => !areReturns(n)),
+  ]) {
+    await report(...rows)
+    assert.equal(await countUndecided(), 0)
+  }
+  await report(...pairs.map(([one]): Row => [one, 'dibayar']))
+  await report(...reworded(''))
+  assert.deepEqual(await sumUp(), [200 * pairs.length, 0, 0, 0])
+})
+
+test('BERHASIL is paid only for a row that has gone out', async (t) => {
+  const { regency, add, decide, take, takeFirstVillage, sumUp, upload } = await createDesk(t)
+  const near = await add('Dekat')
+  const far = await createFamily(regency, 'Jauh', DESA_LAIN, { program })
+  await decide(periode)
+  await takeFirstVillage()
+  const table = tableOf([
+    [near, 'BERHASIL'],
+    [far, 'BERHASIL'],
+  ])
+  assert.match((await upload(table)).json().hasil.peringatan_laporan, /Baris 3 .* tidak dihitung dibayar/)
+  assert.deepEqual(await sumUp(), [200, 200, 0, 0])
+  assert.equal((await take()).find((row) => row['nik'] === far.nik)?.['jumlah'], '200000')
+})
+
+test('a failure stays the head’s task beside a later word without an amount', async (t) => {
+  const { regency, add, decide, take, report, byTwo, ask } = await createDesk(t)
+  const [opened, ...others] = [await add('Buka'), await add('Tutup'), await add('Pasif')]
+  await decide(periode)
+  await take()
+  await report(...[opened, ...others].map((one): Row => [one, 'Rekening tutup', 200_000, '2026-12-20']))
+  await report([opened, 'BERHASIL', '', '2026-12-22'])
+  const { rounds, singles } = groupRounds(await act(regency, 'hendra', (own) => findUndecided(own)))
+  assert.deepEqual([rounds[0]?.rows.length, singles.length], [2, 1])
+  const form = await ask('hendra', 'GET', decideAddress(singles[0] ?? assert.fail()))
+  assert.match(textOf(form.body, ' '), /22 Desember 2026.*BERHASIL/)
+  await byTwo('penerima/decideSusulan', { individu_id: opened.individu_id, putusan_susulan: 'terutang' })
+  const again = await take('susulan')
+  assert.deepEqual(
+    again.map((row) => [row['nik'], row['jumlah']]),
+    [[opened.nik, '200000']],
+  )
+})
+
+test('an undated failure of money that was sent again is a repeat or a second one, as its sender says', async (t) => {
+  const { add, decide, take, report, byTwo, upload, countUndecided } = await createDesk(t)
+  const [same, reworded] = [await add('Sama'), await add('Lain')]
+  await decide(periode)
+  await take()
+  await report([same, 'GAGAL', 200_000, '2026-12-20'], [reworded, 'GAGAL', 200_000, '2026-12-20'])
+  const table = tableOf([
+    [same, 'GAGAL', 200_000, ''],
+    [reworded, 'RETUR', 200_000, ''],
+  ])
+  const round = { sebab_susulan: 'gagal_omspan', jumlah_susulan: 2, putusan_susulan: 'terutang' }
+  await byTwo('penerima/decideSusulanBulk', round)
+  assert.equal((await upload(table)).statusCode, 200, 'nothing has gone out again')
+  await take('susulan')
+  assert.deepEqual(listOpen(await upload(table)), ['semua.cicilan'])
+  await upload(table, { 'semua.cicilan': 'tidak' })
+  assert.equal(await countUndecided(), 0)
+  for (const added of [2, 0])
+    assert.equal((await upload(table, { 'semua.cicilan': 'ya' })).json().hasil.pembayaran_dicatat, added)
+  assert.equal(await countUndecided(), 2)
+})
+
+test('an officer’s program is asked what her page asks, and nothing is stored until it answers', async (t) => {
+  const { add, decide, take, report, sumUp, upload } = await createDesk(t)
+  const [one, other] = [await add('Tanya'), await add('Kedua')]
+  await decide(periode)
+  await take()
+  await report([one, 'dibayar', 200_000, '2026-12-20'])
+  const redated = tableOf([
+    [one, 'dibayar', 200_000, '2026-12-21'],
+    [other, 'dibayar'],
+  ])
+  assert.deepEqual(listOpen(await upload(redated)), ['semua.ralat'])
+  assert.deepEqual(await sumUp(), [200, 200, 0, 0])
+  await upload(redated, { 'semua.ralat': 'ya' })
+  assert.deepEqual(await sumUp(), [400, 0, 0, 0])
+
+  const rows: Row[] = [
+    [one, 'dibayar', 200_000, '2026-12-21'],
+    [other, 'dibayar'],
+  ]
+  await report(...rows, [other, 'dibayar'])
+  assert.deepEqual(listOpen(await upload(tableOf(rows.toReversed()))), ['semua.ralat'], 'it omits an excess')
 })
 
 test('BERHASIL is paid only beside an amount whose list has gone out', async (t) => {
@@ -205,12 +336,16 @@ test('the head is asked once about a partner’s unknown word, and can change he
 })
 
 test('stored failures become tasks, unless they are answered or repaid; a forged meaning is found', async (t) => {
-  const { regency, add, decide, take, report, byTwo, sumUp, countUndecided, upload } = await createDesk(t)
+  const desk = await createDesk(t)
+  const { regency, add, decide, take, report, byTwo, sumUp, countUndecided, upload } = desk
   const { owner } = regency.testDb
   const [stuck, repaid, gone] = [await add('Macet'), await add('Lunas'), await add('Gugur')]
   const [fine, undated, said] = [await add('Beres'), await add('Tanpa Hari'), await add('Katanya')]
-  const retried = await add('Diulang')
+  const retried = await createFamily(regency, 'Diulang', DESA_LAIN, { program })
   await decide(periode)
+  await desk.takeFirstVillage()
+  // stored with its amount, and not as paid
+  await report([retried, 'BERHASIL'])
   await take()
   // as an earlier release counted them
   const asEarlier = (arti: string | null) =>
@@ -232,7 +367,7 @@ test('stored failures become tasks, unless they are answered or repaid; a forged
     [said, 'GAGAL'],
     [said, 'SUDAH SALUR', ''],
   )
-  await report([repaid, 'dibayar'], [undated, 'dibayar'], [retried, 'GAGAL'], [retried, 'BERHASIL', ''])
+  await report([repaid, 'dibayar'], [undated, 'dibayar'], [retried, 'GAGAL', 200_000, '2026-12-20'])
   await report([undated, 'GAGAL', '', ''], [repaid, 'dibayar'])
   await asEarlier('tertahan')
   await byTwo('penerima/decideSusulan', { individu_id: gone.individu_id, putusan_susulan: 'gugur' })
@@ -242,14 +377,14 @@ test('stored failures become tasks, unless they are answered or repaid; a forged
     assert.deepEqual(await sumUp(), [400, 800, 200, 0])
     const waiting = await act(regency, 'hendra', (own) => findUndecided(own))
     assert.deepEqual(
-      waiting.map(({ individu_id }) => individu_id),
-      [stuck.individu_id],
+      waiting.map(({ individu_id }) => individu_id).toSorted(),
+      [stuck.individu_id, said.individu_id].toSorted(),
     )
   }
   const repeated = await upload(tableOf([[undated, 'GAGAL', 200_000, '']]))
   assert.equal(repeated.json().hasil.pembayaran_dicatat, 0)
   await byTwo('penerima/decideSusulan', { individu_id: stuck.individu_id, putusan_susulan: 'terutang' })
-  assert.deepEqual([(await take('susulan')).length, await countUndecided()], [1, 0])
+  assert.deepEqual([(await take('susulan')).length, await countUndecided()], [1, 1])
 
   const compare = () => act(regency, 'sistem', (own) => compareReports(own, '3201'))
   assert.deepEqual(await compare(), [])
@@ -266,11 +401,11 @@ test('an undated payment that is still owed again is a repeat or a second instal
   const table = `nik,program,periode,keadaan,jumlah
 ${half.nik},BPNT,${periode},dibayar,100000
 ${whole.nik},BPNT,${periode},dibayar,200000`
-  const send = async (day: string, more = {}) =>
-    (await upload(table, { 'semua.tanggal': `2027-01-0${day}`, ...more })).json().hasil
+  const sendOn = (day: string, more = {}) => upload(table, { 'semua.tanggal': `2027-01-0${day}`, ...more })
+  const send = async (day: string, more = {}) => (await sendOn(day, more)).json().hasil
   await send('4')
   assert.equal((await send('4')).peringatan_laporan, undefined)
-  assert.match((await send('6')).peringatan_laporan, /^1 baris tanpa tanggal.*semua\.cicilan=ya/)
+  assert.deepEqual(listOpen(await sendOn('6')), ['semua.cicilan'])
   assert.equal((await send('6', { 'semua.cicilan': 'tidak' })).peringatan_laporan, undefined)
   assert.deepEqual(await sumUp(), [300, 100, 0, 0])
   for (const [day, added] of [

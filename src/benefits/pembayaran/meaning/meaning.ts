@@ -12,7 +12,7 @@ export type ReportMeaning =
   | 'kartu' // not collected, because the card has not reached its holder
   | 'dikeluarkan'
   | 'tanpa_jumlah' // called paid, which counts only with an amount
-  | 'disebut_dibayar' // called successful without a list that ordered it, or stored before its word meant "paid"
+  | 'disebut_dibayar' // called successful without an order, or stored before its word meant "paid"
   | 'tak_dikenal'
 
 /** Only a code says "paid". */

@@ -58,7 +58,10 @@ async function report(day: string, rows: readonly string[], bacaan = {}): Promis
   })
   const table = ['nik,program,periode,keadaan,tanggal,jumlah', ...lines].join('\n')
   const berkas_pembayaran = await regency.setara.berkas.put(Buffer.from(table), 'expires')
-  return post(['hendra'], 'pembayaran/recordPembayaran', { berkas_pembayaran, bacaan })
+  return post(['hendra'], 'pembayaran/recordPembayaran', {
+    berkas_pembayaran,
+    bacaan: { 'semua.ralat': 'tidak', 'kolom.5': 'jumlah', ...bacaan },
+  })
 }
 
 async function answer(day: string, jenis_temuan: string, jawaban_temuan: string, keterangan_temuan: string) {

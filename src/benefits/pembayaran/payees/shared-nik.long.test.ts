@@ -91,7 +91,9 @@ async function send(sender: Sender, table: string) {
     return [answer.json().dicatat, answer.json().sudah_tercatat]
   }
   const berkas_pembayaran = await regency.setara.berkas.put(Buffer.from(table), 'expires')
-  const sent = { peristiwa_id: randomUUID(), berkas_pembayaran }
+  const amounts = table.split('\n', 1).join().split(';').indexOf('jumlah')
+  const bacaan = { 'semua.ralat': 'tidak', ...(amounts >= 0 && { [`kolom.${amounts}`]: 'jumlah' }) }
+  const sent = { peristiwa_id: randomUUID(), berkas_pembayaran, bacaan }
   const answer = await ask(sender, 'POST', '/api/v1/pembayaran/recordPembayaran', sent)
   assert.equal(answer.statusCode, 200, answer.body)
   return [answer.json().hasil.pembayaran_dicatat, answer.json().hasil.sudah_tercatat]

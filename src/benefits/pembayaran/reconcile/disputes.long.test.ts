@@ -133,7 +133,12 @@ async function createOffice(t: TestContext) {
       const rows = families.map(({ nik }) => `${nik},dibayar,${day},${said}`)
       const table = ['nik,keadaan,tanggal,program,periode,jumlah,jumlah_bulan', ...rows].join('\n')
       const berkas_pembayaran = await regency.setara.berkas.put(Buffer.from(table), 'expires')
-      return (await post([sender], 'pembayaran/recordPembayaran', { berkas_pembayaran, bacaan })).body
+      return (
+        await post([sender], 'pembayaran/recordPembayaran', {
+          berkas_pembayaran,
+          bacaan: { 'semua.ralat': 'tidak', ...bacaan },
+        })
+      ).body
     },
     /** Paid and outstanding rupiah, the open findings, and whether it is closed. */
     async totals(periode = '2026-11', program = 'BPNT', reader: OfficerName = 'hendra') {
@@ -426,7 +431,10 @@ test('a payment disputed by SMS or through a companion stays denied in figures a
   const upload = async (...rows: string[]) => {
     const table = ['nik,program,periode,keadaan,jumlah,jatuh_tempo,tanggal,lewat', ...rows].join('\n')
     const berkas_pembayaran = await setara.berkas.put(Buffer.from(table), 'expires')
-    const { body } = await post(['agus'], 'pembayaran/recordPembayaran', { berkas_pembayaran })
+    const { body } = await post(['agus'], 'pembayaran/recordPembayaran', {
+      berkas_pembayaran,
+      bacaan: { 'semua.ralat': 'tidak' },
+    })
     return [/"pembayaran_dicatat":(\d+)/, /"sudah_dibatalkan":(\d+)/].map((count) =>
       Number(count.exec(body)?.[1] ?? 0),
     )

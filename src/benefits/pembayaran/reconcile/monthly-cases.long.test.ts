@@ -57,7 +57,11 @@ async function openOffice(t: TestContext, program: 'PKH' | 'BPNT', isAlone: bool
     put,
     async upload(time: string, rows: Row[], kode?: string): Promise<void> {
       await regency.testDb.setJam(`${time}:00+07:00`)
-      const sent = { peristiwa_id: randomUUID(), berkas_pembayaran: await put(rows, kode) }
+      const sent = {
+        peristiwa_id: randomUUID(),
+        berkas_pembayaran: await put(rows, kode),
+        bacaan: { 'semua.ralat': 'tidak' },
+      }
       const { statusCode, body } = await ask('agus', 'POST', '/api/v1/pembayaran/recordPembayaran', sent)
       assert.equal(statusCode, 200, body)
     },

@@ -256,7 +256,11 @@ async function upload(day: string, rows: string[], who: OfficerName = 'agus', ba
   const lines = rows.map((row) => row.replace(/^\w+/, (nama) => families.get(nama)?.nik ?? nama))
   const table = [HEAD, ...lines.map((line) => line + ','.repeat(8 - line.split(',').length))].join('\n')
   const berkas_pembayaran = await regency.setara.berkas.put(Buffer.from(table), 'expires')
-  const sent = { peristiwa_id: randomUUID(), berkas_pembayaran, bacaan }
+  const sent = {
+    peristiwa_id: randomUUID(),
+    berkas_pembayaran,
+    bacaan: { 'semua.ralat': 'tidak', ...bacaan },
+  }
   const { statusCode, body } = await ask(who, 'POST', '/api/v1/pembayaran/recordPembayaran', sent)
   assert.equal(statusCode, 200, body)
   return sent.peristiwa_id

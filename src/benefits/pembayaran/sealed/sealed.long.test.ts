@@ -97,7 +97,10 @@ async function createOffice(t: TestContext, isAlone: boolean, program = 'BPNT') 
     async report({ nik }: Relative, keadaan: string, month = '2026-11'): Promise<void> {
       const table = `nik;program;periode;keadaan;tanggal;jumlah\n${nik};BPNT;${month};${keadaan};${periode}-27;200000`
       const berkas_pembayaran = await regency.setara.berkas.put(Buffer.from(table), 'expires')
-      await post('agus', 'pembayaran/recordPembayaran', { berkas_pembayaran })
+      await post('agus', 'pembayaran/recordPembayaran', {
+        berkas_pembayaran,
+        bacaan: { 'semua.ralat': 'tidak' },
+      })
     },
   }
 }

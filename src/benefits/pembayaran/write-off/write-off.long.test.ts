@@ -48,7 +48,10 @@ async function createDesk(t: TestContext, program: 'BPNT' | 'PKH', isAlone: bool
       )
       const table = ['nik,program,periode,keadaan,tanggal,jumlah', ...lines].join('\n')
       const berkas_pembayaran = await regency.setara.berkas.put(Buffer.from(table), 'expires')
-      await post('agus', 'pembayaran/recordPembayaran', { berkas_pembayaran })
+      await post('agus', 'pembayaran/recordPembayaran', {
+        berkas_pembayaran,
+        bacaan: { 'semua.ralat': 'tidak' },
+      })
     },
     answer: ({ individu_id }: Family, putusan_susulan: string) =>
       byTwo('penerima/decideSusulan', { individu_id, program, periode, putusan_susulan, keterangan_temuan }),

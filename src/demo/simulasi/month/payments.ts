@@ -168,6 +168,7 @@ export async function sendPayments(
   const name = `${kode_kabkota} ${hari}${sender}`
   const sent = await team.kepala.act<{ keadaan_catatan?: string }>('pembayaran', 'recordPembayaran', name, {
     berkas_pembayaran,
+    bacaan: { 'semua.ralat': 'tidak', [`kolom.${COLUMNS.indexOf('jumlah')}`]: 'jumlah' },
   })
   if (sent.keadaan_catatan) await team.verifikator.confirmCatatan(idOfAct('recordPembayaran', name))
 }

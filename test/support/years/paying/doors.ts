@@ -82,5 +82,7 @@ export async function takeList(office: Office, nama: Officer, asked: Asked): Pro
 /** Returns the file's id. */
 export async function uploadReport(office: Office, nama: Officer, table: string): Promise<string> {
   const berkas_pembayaran = await office.regency.setara.berkas.put(Buffer.from(table), 'expires')
-  return (await office.post(nama, 'pembayaran/recordPembayaran', { berkas_pembayaran })).id
+  const amounts = table.split('\n', 1).join().split(',').indexOf('jumlah')
+  const bacaan = { [`kolom.${amounts}`]: 'jumlah', 'semua.ralat': 'tidak' }
+  return (await office.post(nama, 'pembayaran/recordPembayaran', { berkas_pembayaran, bacaan })).id
 }

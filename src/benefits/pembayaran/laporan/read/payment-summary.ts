@@ -29,6 +29,8 @@ export interface PaymentSummary {
   words: Map<string, { arti: WordedMeaning | null; rows: number }>
   /** The rows that say "paid" beside 0 or no amount. */
   withoutMoney: RowPlace[]
+  /** The rows that were read as paid, and have turned out to lack an order. */
+  unordered: RowPlace[]
   /** The rows that have a `keterangan`. */
   doubted: RowPlace[]
 }
@@ -47,6 +49,7 @@ export function createPaymentSummary(): PaymentSummary {
     lacking: { tanggal: { jumlah: 0 }, jumlah: { jumlah: 0 } },
     words: new Map(),
     withoutMoney: [],
+    unordered: [],
     doubted: [],
   }
 }
@@ -79,6 +82,13 @@ export function addToPaymentSummary(summary: PaymentSummary, row: PaymentRow): v
   if (kata === NOT_PAID || lacksAmount(row) || kata.endsWith(BUT_ZERO))
     summary.withoutMoney.push({ baris, lembar })
   else summary.words.getOrInsert(kata, { arti: row.arti, rows: 0 }).rows += 1
+}
+
+export function notePaymentUnordered(summary: PaymentSummary, row: PaymentRow): void {
+  summary.paid.jumlah -= 1
+  summary.paid.rupiah -= row.jumlah ?? 0
+  summary.words.getOrInsert(row.kata_pengirim ?? '', { arti: row.arti, rows: 0 }).rows += 1
+  summary.unordered.push({ baris: row.baris, lembar: row.lembar })
 }
 
 export function notePaymentSummary(

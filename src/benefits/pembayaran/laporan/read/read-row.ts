@@ -46,16 +46,19 @@ function isPaidWord(row: TableRow<Column>, known: RowContext): boolean {
   return period !== null && statuses.isOrdered(program, period.periode)
 }
 
-/** Here a report gets its meaning. */
+/** Here a report gets its meaning. `requireOwnOrder` has the last word on BERHASIL. */
 function readStatus(
   row: TableRow<Column>,
   known: RowContext,
-): ReportStatus & Pick<PaymentRow, 'kata_pengirim'> {
+): ReportStatus & Pick<PaymentRow, 'kata_pengirim' | 'successWord'> {
   const isPaid = isPaidWord(row, known)
   const kode = findKeadaan(row.keadaan) ?? (isPaid && Number(row.jumlah) ? 'dibayar' : undefined)
-  if (kode) return { keadaan: kode, arti: null, kata_pengirim: null }
-  const words = row.keadaan.replace(/\s+/g, ' ') + (isPaid && row.jumlah !== '' ? BUT_ZERO : '')
   const { statuses, local } = known.programs
+  const needsOrder = isPaid && statuses.read(row.keadaan) !== 'dibayar' && !isTransferRow(row, known)
+  if (kode && !needsOrder) return { keadaan: kode, arti: null, kata_pengirim: null }
+  const written = row.keadaan.replace(/\s+/g, ' ')
+  if (kode) return { keadaan: kode, arti: null, kata_pengirim: null, successWord: written }
+  const words = written + (isPaid && row.jumlah !== '' ? BUT_ZERO : '')
   const arti =
     isPaid && row.jumlah === '' ? 'dibayar' : statuses.read(words, local.has(periodOf(row, known).program))
   return { keadaan: 'lain', arti: arti === 'dibayar' ? 'tanpa_jumlah' : arti, kata_pengirim: words }

@@ -36,17 +36,17 @@ interface Earlier {
 }
 
 /**
- * Finds what a stored file of `size` rows omits, and withdraws it if the file is a correction.
+ * Finds what a stored file of `size` rows omits, and withdraws it if the file is a correction. `isAsked`: its sender is asked whether it is one.
  * Each withdrawal is a row of this sending: it is the finding `diralat`, and reversing the file undoes it.
  */
 export async function withdrawOmitted(
   act: Act,
   sending: Sending,
-  { size, hasSkipped }: { size: number; hasSkipped: boolean },
+  { size, hasSkipped, isAsked }: { size: number; hasSkipped: boolean; isAsked: boolean },
 ): Promise<Omitted> {
   const omitted: Omitted = { reports: [], hasUnknown: false }
-  // only a preview asks, and a file that repeats nothing is no new version
-  const isNeeded = (sending.isCorrection || sending.isTrial) && sending.taken.size > 0
+  // a file that repeats nothing is no new version
+  const isNeeded = (sending.isCorrection || isAsked) && sending.taken.size > 0
   // a row that could not be read may be the one that seems omitted
   if (act.actor.isUnconfirmed || !isNeeded || hasSkipped) return omitted
   for (const { kode_kabkota, program, told } of sending.touched.values()) {

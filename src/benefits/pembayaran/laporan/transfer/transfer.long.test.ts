@@ -84,7 +84,10 @@ const row = (account: string, nama: string, status = 'BERHASIL', day = '10/11/20
   `0070001112223;${account};${nama};300.000,00;${day};${status}`
 const put = (lines: string[]) => regency.setara.berkas.put(Buffer.from(lines.join('\n')), 'expires')
 const send = async (lines: string[], bacaan: object = {}, nama: OfficerName = 'hendra') =>
-  post([nama], 'pembayaran/recordPembayaran', { berkas_pembayaran: await put(lines), bacaan })
+  post([nama], 'pembayaran/recordPembayaran', {
+    berkas_pembayaran: await put(lines),
+    bacaan: { 'semua.ralat': 'tidak', ...bacaan },
+  })
 const answer = (program: string, jawaban_temuan: string, jenis_temuan = 'rekening_lain') =>
   post(OFFICE, 'pembayaran/resolveTemuan', {
     program,

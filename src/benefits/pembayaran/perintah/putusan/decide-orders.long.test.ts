@@ -285,6 +285,7 @@ test('the account adds up line by line, and calls nothing returned or unreported
     await onDay(day)
     await post(['agus'], 'pembayaran/recordPembayaran', {
       berkas_pembayaran: await regency.setara.berkas.put(Buffer.from(table), 'expires'),
+      bacaan: { 'semua.ralat': 'tidak' },
     })
   }
   await report(28, [`${ani.nik},dibayar,600000`, `${bibah.nik},dibayar,690000`, `${cucu.nik},dibayar,600000`])

@@ -103,7 +103,7 @@ const NIK = '3201015708610001'
 async function report(row: string, nik = NIK): Promise<void> {
   const table = `nik;program;periode;keadaan;tanggal;jumlah;lewat\n${nik};${row}`
   const berkas_pembayaran = await regency.setara.berkas.put(Buffer.from(table), 'expires')
-  const sent = { peristiwa_id: randomUUID(), berkas_pembayaran }
+  const sent = { peristiwa_id: randomUUID(), berkas_pembayaran, bacaan: { 'semua.ralat': 'tidak' } }
   assert.equal((await ask('agus', 'POST', '/api/v1/pembayaran/recordPembayaran', sent)).statusCode, 200)
 }
 
