@@ -170,6 +170,12 @@ test('BERHASIL is paid only for a row that has gone out', async (t) => {
     [near, 'BERHASIL'],
     [far, 'BERHASIL'],
   ])
+  const key = await createMitra(regency, { kode_mitra: 'bank-lapor', membayar: 'ya' }, true)
+  const headers = { authorization: `Bearer ${key}`, 'content-type': 'text/csv' }
+  const sent = { method: 'POST', url: '/mitra/pembayaran', headers, payload: table } as const
+  const answer = await createMitraApp(regency).inject(sent)
+  assert.equal(answer.statusCode, 200, answer.body)
+  assert.deepEqual(await sumUp(), [200, 200, 0, 0])
   assert.match((await upload(table)).json().hasil.peringatan_laporan, /Baris 3 .* tidak dihitung dibayar/)
   assert.deepEqual(await sumUp(), [200, 200, 0, 0])
   assert.equal((await take()).find((row) => row['nik'] === far.nik)?.['jumlah'], '200000')
