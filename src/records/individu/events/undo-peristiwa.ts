@@ -10,6 +10,7 @@ import { findFaktaRiwayat } from '../../../core/penduduk/open-individu.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
 import { defineOfficeAct } from '../../../core/perkara/act.ts'
 import { Kata, Uuid } from '../../../core/perkara/fields.ts'
+import { returnTakenAid } from '../keluarga/share-aid.ts'
 import { findPerson } from '../open-person.ts'
 import {
   findPeristiwa,
@@ -59,6 +60,9 @@ async function restore(act: Act, event: Peristiwa, kode_kabkota: string, bukti: 
     if (before && before.versi !== after.versi) await restoreFacts(act, before, after, bukti)
     await restorePlace(act, before, after, { mulai: event.mulai, kode_kabkota })
     if (!before) await voidKelahiran(act, event, after.individu_id, kode_kabkota)
+    const [{ individu_id, keluarga_id }, asal_id] = [after, before?.keluarga_id]
+    if (isHead(after) && keluarga_id && asal_id && keluarga_id !== asal_id)
+      await returnTakenAid(act, { individu_id, asal_id, keluarga_id, kode_kabkota })
   }
   if (event.kartu) await replaceCard(act, { ...event.kartu, kode_kabkota })
   await requireOneHead(act, event, kode_kabkota)

@@ -58,25 +58,49 @@ export async function shareAid(act: Act, split: Split): Promise<void> {
 
 /** A village decides no national aid, so its split makes no second recipient. The head confirms that the aid has gone along. */
 async function followPayee(act: Act, split: Split): Promise<void> {
-  const { individu_id, asal_id, keluarga_id, kode_kabkota, taken } = split
-  const said = { individu_id: null, sumber: 'petugas', tanggal_sumber: dateOf(act.now), kode_kabkota }
-  const facts = taken.flatMap((program): NewKepesertaan[] => [
-    {
-      ...said,
-      kepesertaan_id: uuidFrom(asal_id, keluarga_id, program),
-      program,
-      keluarga_id: asal_id,
-      status: 'berhenti',
-    },
-    {
-      ...said,
-      kepesertaan_id: uuidFrom(FROM_SPLIT, keluarga_id, program),
-      program,
-      keluarga_id,
-      status: 'ikut',
-    },
-  ])
+  const { individu_id, asal_id, keluarga_id } = split
+  const facts = listHandOver(act, split, asal_id, keluarga_id)
   await noteKepesertaan(act, { jenis: 'petugas', bundel_id: asal_id, individu_id }, facts)
+}
+
+/**
+ * Undoes `followPayee`, unless the new family's aid has ended since. The note is in the same bundle, so that the head decides
+ * both together if the first still waits.
+ */
+export async function returnTakenAid(act: Act, split: Omit<Split, 'taken'>): Promise<void> {
+  if (!isVillageRegister(act)) return
+  const { individu_id, asal_id, keluarga_id, kode_kabkota } = split
+  const words = await withScope(act, SCOPE.protected, () =>
+    findAidWords(act, { kode_kabkota, assumed: 'waiting' }, [asal_id, keluarga_id]),
+  )
+  const wasTaken = (program: string): boolean =>
+    words.some(({ kepesertaan_id }) => kepesertaan_id === stopIdOf(asal_id, keluarga_id, program))
+  const taken = words
+    .filter(({ id, status, program }) => id === keluarga_id && status === 'ikut' && wasTaken(program))
+    .map(({ program }) => program)
+  const facts = listHandOver(act, { kode_kabkota, taken }, keluarga_id, asal_id)
+  await noteKepesertaan(act, { jenis: 'petugas', bundel_id: asal_id, individu_id }, facts)
+}
+
+/** The facts by which these programmes end for one family and begin for another. */
+function listHandOver(
+  { now }: Act,
+  { kode_kabkota, taken }: Pick<Split, 'kode_kabkota' | 'taken'>,
+  from: string,
+  to: string,
+): NewKepesertaan[] {
+  const said = { individu_id: null, sumber: 'petugas', tanggal_sumber: dateOf(now), kode_kabkota }
+  return taken.flatMap((program): NewKepesertaan[] => {
+    const stop_id = stopIdOf(from, to, program)
+    return [
+      { ...said, kepesertaan_id: stop_id, program, keluarga_id: from, status: 'berhenti' },
+      { ...said, kepesertaan_id: uuidFrom(stop_id, to), program, keluarga_id: to, status: 'ikut' },
+    ]
+  })
+}
+
+function stopIdOf(from: string, to: string, program: string): string {
+  return uuidFrom(from, to, program)
 }
 
 /**
