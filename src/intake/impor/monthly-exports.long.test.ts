@@ -20,6 +20,7 @@ import {
   runWithout,
 } from '../../../test/support/regency.ts'
 import { PASS_JOB } from '../../core/kepesertaan/passed-on.ts'
+import { findReceives } from '../../core/kepesertaan/receives.ts'
 import { splitAddress } from '../../core/penduduk/cells/split-address.ts'
 import { readWork } from '../../core/work/read-work.ts'
 import { WORK } from '../../main/assembly/features.ts'
@@ -391,6 +392,51 @@ test('whom the next export lacks is one task with recipients first, and a mark t
   assert.match(textOf(await openTask(village, 'beda_absen'), ' '), /1 orang tidak tercantum/)
 })
 
+test('an export that gains, loses or reorders a column is still asked whom it lacks, and a list of recipients is not', async (t) => {
+  const village = await openVillage(t, 4)
+  const { people } = village
+  await village.send(people)
+  await village.send(people.slice(3).map((row) => ({ ...row, pkh: 'ya' })))
+  assert.deepEqual(await kindsOf(village), [])
+  const changes: ((row: Row) => object)[] = [
+    ({ pekerjaan_id: _lost, ...row }) => row,
+    (row) => ({ ...row, nama_ibu: 'Sariyem', suku: 'Jawa' }),
+    ({ nik, ...row }) => ({ nik, ...row }),
+  ]
+  for (const [n, change] of changes.entries()) {
+    await village.send(people.slice(n + 1).map(change))
+    assert.deepEqual(await kindsOf(village), Array(n + 1).fill('beda_absen'))
+  }
+})
+
+test('undoing a split gives the aid back, whether or not the head had confirmed that it went along', async (t) => {
+  const village = await openVillage(t, 3)
+  const { at, people, post, confirm } = village
+  await village.send(people)
+  await village.givePkh(at(1), at(4), at(7))
+  async function split(row: Row, tindakan: string): Promise<() => Promise<void>> {
+    const [peristiwa_id, individu_id] = [randomUUID(), await village.idOf(row)]
+    const said = { individu_id, bukti: BUKTI }
+    await post('budi', `individu/${tindakan}`, { ...said, peristiwa_id, mulai: village.today() })
+    return () => post('budi', 'individu/undoPeristiwa', { ...said, peristiwa_penting_id: peristiwa_id })
+  }
+  const setHour = (hour: number) => village.regency.testDb.setJam(`${village.today()}T${hour}:00:00+07:00`)
+  await setHour(10)
+  const confirmed = [await split(at(1), 'leaveKeluarga'), await split(at(4), 'recordPerceraian')]
+  await confirm()
+  assert.deepEqual(await village.listPkh(), namesOf([1, 4, 6, 7, 8].map(at)))
+  const waiting = await split(at(7), 'leaveKeluarga')
+  await setHour(11)
+  for (const undo of [...confirmed, waiting]) await undo()
+  await confirm()
+  assert.deepEqual(await village.listPkh(), namesOf(people))
+  // the emptied families keep nothing
+  const words = await act(village.regency, 'sistem', (own) =>
+    findReceives(own, { kode_kabkota: DESA.slice(0, 4) }),
+  )
+  assert.equal(words.filter(({ status }) => status === 'ikut').length, 3)
+})
+
 test('a task ends when the register is corrected by hand, and a family’s move only with its last member', async (t) => {
   const village = await openVillage(t, 4)
   const { at, people, post } = village
@@ -498,11 +544,15 @@ test('every letter of a name is news; case, spacing, titles and abbreviation are
   // biome-ignore format: lists of names
   const [news, same] = [
     ['BUDI SETIADI > BUDI SETIYADI', 'SITI AMINAH > SITI AMINA', 'SOEKARNO > SUKARNO', 'MUHAMAD ALI > MUHAMMAD ALI',
-      'M. RIZKI > MUHAMMAD RIZKI', 'SRI > SRI WAHYUNI', 'NUR HIDAYAT > HIDAYAT NUR', 'AULIA RAHMA > AULIA S.', 'SUPARJO > SUPARDJO, S.Pd'],
+      'M. RIZKI > MUHAMMAD RIZKI', 'SRI > SRI WAHYUNI', 'NUR HIDAYAT > HIDAYAT NUR', 'AULIA RAHMA > AULIA S.', 'SUPARJO > SUPARDJO, S.Pd',
+      'SITI NUR AMINAH > SITI AMINAH', 'SITI AMINAH > SITI NUR AMINAH', 'KARSEM REKAHARJA > KARSEM', 'MUHAMMAD NUR RIZKI > M. RIZKI',
+      'M. RIZKI > RIZKI', 'AMINAH, SITI > AMINAH, SRI', 'AMINAH > AMINAH, SITI', 'AMINAH, SITI, S.Pd > AMINAH, S.Pd'],
     ['Budi Setiadi > BUDI  SETIADI', 'NUR HAYATI > NURHAYATI', 'AMINAH > Hj. Aminah', 'H. SUPARJO > SUPARJO', 'SUPARJO > Drs. SUPARJO, M.Pd.',
       'SUPARJO > SUPARJO S.Pd', 'MUHAMMAD RIZKI > M. RIZKI', 'MUHAMMAD RIZKI > MOH RIZKI', 'ABDUL AZIZ > ABD. AZIZ', 'SITI AMINAH > ST AMINAH',
-      'AULIA RAHMA > AULIA R.', 'KARSEM REKAHARJA > KARSEM', "MA'RUF > MARUF", 'SITI AMINAH > S**I A****H', 'SUPARJO > ', 'SUPARJO > K.H. SUPARJO',
-      'SUPARJO > SUPARJO S.E.', 'SUPARJO > SUPARJO (ALM)'],
+      'AULIA RAHMA > AULIA R.', "MA'RUF > MARUF", 'SITI AMINAH > S**I A****H', 'SUPARJO > ', 'SUPARJO > K.H. SUPARJO',
+      'SUPARJO > SUPARJO S.E.', 'SUPARJO > SUPARJO (ALM)', 'SUPARJO, S.I.Kom, MA > SUPARJO', 'AULIA RAHMA > AULIA R., S.I.Kom',
+      'RINA AMINAH > R. AMINAH', 'AULIA SARI HATI > AULIA S.H.', 'MUHAMMAD NUR HADI > M. NURHADI', 'AMINAH SITI > AMINAH, SITI',
+      'SUPARJO S.Pd.I > Drs., SUPARJO', 'SUPARJO S Pd > SUPARJO'],
   ]
   assert.deepEqual(
     news.filter((pair) => !isNews(pair)),

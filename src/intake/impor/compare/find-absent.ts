@@ -5,6 +5,7 @@ import type { FileSource } from '../../../platform/lib/formats/csv/csv-file.ts'
 import { splitAddress } from '../../../core/penduduk/cells/split-address.ts'
 import { findFaktaBulk } from '../../../core/penduduk/open-individu.ts'
 import { CHECK } from '../../../core/table/checks/row-checks.ts'
+import type { Account } from '../account/account.ts'
 import { findAccount } from '../account/account-store.ts'
 import { NOT_STORED } from '../read/values/codes.ts'
 import type { ImporRun } from '../store/impor-run.ts'
@@ -20,12 +21,16 @@ import { matchPeople } from './match-people.ts'
 const MOST_UNASKED = 30_000
 /** So many families of one RW or RT do not vanish together: the file leaves their place out. */
 const FAMILIES_OF_PLACE = 3
+/** Two files are of one source when they share so many read columns for each that only one of them has. */
+const SHARED_PER_OTHER = 4
 
 interface Absences {
   absent: Beda['person'][]
   /** What earlier files asked about people whom this one has again. */
   returned: StoredBeda[]
 }
+
+type EarlierFile = Pick<Impor, 'sidik_bi' | 'tanggal' | 'susunan'>
 
 type Resident = Beda['person'] & {
   isListed: boolean
@@ -43,9 +48,12 @@ export async function findAbsences(run: ImporRun, impor: Impor, source: FileSour
   const none: Absences = { absent: [], returned: [] }
   const isWhole = Boolean(impor.susunan?.jawaban?.[CHECK.whole])
   if (!isOfResidents(impor) || (!isWhole && impor.jumlah > MOST_UNASKED)) return none
-  const residents = await run.act((act) => findResidents(act, impor, isWhole))
+  const account = await run.act((act) => findAccount(act, impor))
+  const others = await run.act((act) => findFilesOfSource(act, impor, account))
+  if (others.length === 0 && !isWhole) return none
+  const residents = await run.act((act) => findResidents(act, impor, others, isWhole))
   if (residents.length === 0) return none
-  const mayLack = isWhole || !(await run.act((act) => hasRowsLeftOut(act, impor)))
+  const mayLack = isWhole || !hasRowsLeftOut(account)
   if (mayLack && residents.some((one) => !one.isListed && !one.isAsked)) {
     const unstored = await findUnstored(run, impor, source)
     for (const one of residents) one.isListed ||= unstored.has(one.individu_id)
@@ -62,30 +70,51 @@ export async function findAbsences(run: ImporRun, impor: Impor, source: FileSour
 }
 
 /** Whoever is not among its read rows may stand in the others. */
-async function hasRowsLeftOut(act: Act, impor: Impor): Promise<boolean> {
-  const { rows = {} } = (await findAccount(act, impor)) ?? {}
+function hasRowsLeftOut(account: Account | null): boolean {
+  const { rows = {} } = account ?? {}
   return Boolean(rows.tersembunyi || rows.disaring || rows.bagian_lain)
 }
 
 function isOfResidents(impor: Impor): boolean {
-  const { tujuan, tahap, mengganti_id, susunan } = impor
-  if (tujuan !== 'register' || tahap !== 'disimpan' || mengganti_id !== null) return false
+  const { tujuan, tahap, mengganti_id } = impor
+  return tujuan === 'register' && tahap === 'disimpan' && mengganti_id === null && isPlainList(impor)
+}
+
+function isPlainList(impor: Pick<Impor, 'susunan'>): boolean {
   return (
     !isListOfGone(impor) &&
     !isListOfRecipients(impor) &&
-    !['pergi', 'penerima'].includes(susunan?.jenis ?? '')
+    !['pergi', 'penerima'].includes(impor.susunan?.jenis ?? '')
   )
 }
 
-/** The living, unprotected people whom this file or its source has had. A source is known by its columns: its name is typed. */
-async function findResidents({ tx }: Act, impor: Impor, isWhole: boolean): Promise<Resident[]> {
-  const { impor_id, kode_kabkota, susunan, tanggal } = impor
-  const { rows: stored } = await sql<Pick<Impor, 'sidik_bi' | 'tanggal' | 'susunan'>>`
+/** A source's name is typed, so it is known by the columns that are read. An update of its program may change a few. */
+async function findFilesOfSource({ tx }: Act, impor: Impor, account: Account | null): Promise<EarlierFile[]> {
+  const { rows } = await sql<EarlierFile>`
     select sidik_bi, tanggal, susunan from impor
-    where kode_kabkota = ${kode_kabkota} and tujuan = 'register' and tahap = 'selesai' and mengganti_id is null
-      and susunan -> 'kolom' = ${JSON.stringify(susunan?.kolom ?? null)}::jsonb`.execute(tx)
-  const others = stored.filter((one) => !isListOfGone(one) && !isListOfRecipients(one))
-  if (others.length === 0 && !isWhole) return []
+    where kode_kabkota = ${impor.kode_kabkota} and tujuan = 'register' and tahap = 'selesai' and mengganti_id is null`.execute(
+    tx,
+  )
+  const columnsOf = ({ susunan }: Pick<Impor, 'susunan'>): Set<string> =>
+    new Set(susunan?.kolom.filter(Boolean))
+  const own = columnsOf(impor)
+  // a list of recipients may be cut from the export, and differ only by its column of aid
+  const hasOnlyRecipients = Boolean(account?.granted) && !account?.unaided
+  return rows.filter((file) => {
+    const theirs = columnsOf(file)
+    const most = hasOnlyRecipients ? 0 : own.intersection(theirs).size / SHARED_PER_OTHER
+    return isPlainList(file) && own.symmetricDifference(theirs).size <= most
+  })
+}
+
+/** The living, unprotected people whom this file or its source has had. */
+async function findResidents(
+  { tx }: Act,
+  impor: Impor,
+  others: readonly EarlierFile[],
+  isWhole: boolean,
+): Promise<Resident[]> {
+  const { impor_id, kode_kabkota, tanggal } = impor
   const isIn = (files: readonly Pick<Impor, 'sidik_bi'>[]): RawBuilder<unknown> => {
     const names = files.map(({ sidik_bi }) => berkasOfFile(sidik_bi))
     return sql`(left(i.individu_id::text, 6) = any (${names}::text[]) or exists (select o.berkas from impor_orang o
