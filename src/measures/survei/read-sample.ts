@@ -1,5 +1,6 @@
 import { type FileRecord, readCsv } from '../../platform/lib/formats/csv/csv-file.ts'
 import { CsvFault } from '../../platform/lib/formats/csv/csv-splitter.ts'
+import { explainFault, FormatFault } from '../../platform/lib/formats/table/table-fault.ts'
 import { isBlankRecord, findHead } from '../../platform/lib/formats/table/table-head.ts'
 import { type Ciri, type Question, QUESTIONS, READ_CIRI } from './ciri.ts'
 import { designOf, type SampleRow } from './estimate.ts'
@@ -93,6 +94,7 @@ async function readRecords(path: string): Promise<FileRecord[]> {
     const batches = await Array.fromAsync(readCsv(path, countKnown))
     return batches.flat().filter((record) => !isBlankRecord(record))
   } catch (error) {
+    if (error instanceof FormatFault) throw new SampleFault(explainFault(error)?.pesan)
     if (!(error instanceof CsvFault)) throw error
     throw new SampleFault(`Berkas terpotong, atau tanda kutip tidak ditutup, di baris ${error.baris}.`)
   }

@@ -7,7 +7,7 @@ import { NASIONAL } from '../../../platform/audit/entry.ts'
 import { recordAudit } from '../../../platform/audit/audit-store.ts'
 import type { Keystore } from '../../../platform/keys/keys.ts'
 import { readIdentityCell } from '../../../platform/lib/formats/table/cell-values.ts'
-import { explainFault } from '../../../platform/lib/formats/table/table-fault.ts'
+import { explainFault, FormatFault } from '../../../platform/lib/formats/table/table-fault.ts'
 import { findHead, type Head, isBlankRecord } from '../../../platform/lib/formats/table/table-head.ts'
 import { CsvFault } from '../../../platform/lib/formats/csv/csv-splitter.ts'
 import { type FileRecord, readCsv } from '../../../platform/lib/formats/csv/csv-file.ts'
@@ -75,10 +75,10 @@ export async function importOldAnswers(
       await flush(BATCH - 1)
     }
   } catch (error) {
-    if (!(error instanceof CsvFault)) throw error
-    const lost = error.fault === 'hole' ? explainFault(error) : null
+    if (!(error instanceof CsvFault || error instanceof FormatFault)) throw error
+    const lost = error instanceof FormatFault || error.fault === 'hole' ? explainFault(error) : null
     hasil.galat.push({
-      baris: error.baris,
+      baris: error instanceof CsvFault ? error.baris : 1,
       kolom: 'berkas',
       pesan: lost?.pesan ?? 'Tanda kutip tidak ditutup.',
     })

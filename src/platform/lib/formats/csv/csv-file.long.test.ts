@@ -3,6 +3,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after, test } from 'node:test'
+import { explainFault } from '../table/table-fault.ts'
 import { readCsv } from './csv-file.ts'
 
 const dir = await mkdtemp(join(tmpdir(), 'setara-csv-'))
@@ -63,6 +64,19 @@ test('one sign of Windows-1252 is enough, among numbers, at the very end or befo
       const rows = await read(Buffer.from(`nik\n${'3302161104609001\n'.repeat(before)}1${bytes}`, 'latin1'))
       assert.equal(rows.at(-1)?.[1], `1${text}`)
     }
+})
+
+test('a byte of Windows-1252 in a file of UTF-8 refuses the file, wherever it stands', async () => {
+  for (const start of ['\ufeffnik,nama\n', 'nik,nama\n1,Ma’ruf\n'])
+    for (const before of [0, 30_000])
+      for (const end of ['2,Sumi\xe9\n', '2,Sumi\xe9']) {
+        const rows = Buffer.from(start + '3302161104609001,Ani\n'.repeat(before))
+        await assert.rejects(read(Buffer.concat([rows, Buffer.from(end, 'latin1')])), (error) =>
+          /bukan UTF-8/.test(explainFault(error)?.pesan ?? ''),
+        )
+      }
+  // the file itself may hold the replacement character
+  assert.deepEqual((await read('nik,nama\n1,Sumi\ufffd\n'))[1], [2, '1', 'Sumi\ufffd'])
 })
 
 test('an empty line counts as a row, a quoted line break does not', async () => {

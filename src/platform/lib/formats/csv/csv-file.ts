@@ -1,6 +1,7 @@
 import { isAscii } from 'node:buffer'
 import { createReadStream } from 'node:fs'
 import { checkLimit, LIMITS, LimitProblem } from '../../limits.ts'
+import { FormatFault } from '../table/table-fault.ts'
 import { CsvFault, CsvSplitter } from './csv-splitter.ts'
 
 /**
@@ -44,13 +45,13 @@ const CR_LINE = /^[^\r\n]*\r[^\r\n]/
 const HOLE = '\0'
 const NOT_BLANK = /[^\s,;|]/
 /** What spreadsheets and editors write here. Among all encodings, a few accents would pass for Japanese or Turkish. */
-const ENCODINGS = ['utf-8', 'utf-16-le', 'utf-16-be', 'windows-1252']
+const ENCODINGS = ['utf-8', 'utf-8-sig', 'utf-16-le', 'utf-16-be', 'windows-1252']
 
 /**
  * Reads a CSV file in batches; memory use does not grow with the file. The delimiter is the comma, semicolon, tab
  * or bar for which `countKnown` returns the most on one of the first records. A first line `sep=;` is an Excel setting, not a
  * record.
- * @throws CsvFault when a quote is never closed, or a part of the file is lost; LimitProblem
+ * @throws CsvFault when a quote is never closed, or a part of the file is lost; FormatFault; LimitProblem
  */
 export async function* readCsv(
   source: FileSource,
@@ -130,7 +131,10 @@ function usualWidth(records: readonly string[][]): number {
   return rows.toSorted(([, one], [, other]) => other.length - one.length)[0]?.[0] ?? 0
 }
 
-/** The text of a file in pieces, without the byte order mark. The first piece that is not ASCII shows its encoding. */
+/**
+ * The text of a file in pieces, without the byte order mark. The first piece that is not ASCII shows its encoding.
+ * @throws FormatFault for bytes that this encoding does not have
+ */
 export async function* readText(source: FileSource): AsyncGenerator<string> {
   let decoder: InstanceType<typeof TextDecoder> | undefined
   for await (const bytes of joinCut(readChunks(source))) {
@@ -138,12 +142,20 @@ export async function* readText(source: FileSource): AsyncGenerator<string> {
       const { chardet } = await import('jschardet')
       const { encoding } = chardet.detect(bytes, { includeEncodings: ENCODINGS, maxBytes: bytes.length })
       // it names no encoding for bytes with control characters, which the caller judges
-      decoder = new TextDecoder(encoding?.replace('16-', '16') ?? 'windows-1252')
+      decoder = new TextDecoder(encoding?.replace(/(?<=16)-|-sig/i, '') ?? 'windows-1252', { fatal: true })
     }
-    yield decoder ? decoder.decode(bytes, { stream: true }) : bytes.toString('latin1')
+    yield decoder ? decodePiece(decoder, bytes) : bytes.toString('latin1')
   }
-  const last = decoder?.decode() ?? ''
-  if (last !== '') yield last
+  if (decoder) decodePiece(decoder)
+}
+
+/** Without bytes it ends the text. */
+function decodePiece(decoder: InstanceType<typeof TextDecoder>, bytes?: Buffer): string {
+  try {
+    return decoder.decode(bytes, { stream: bytes !== undefined })
+  } catch {
+    throw new FormatFault('huruf_rusak', decoder.encoding.toUpperCase())
+  }
 }
 
 /** Joins a chunk that may end within a character to the next one. */

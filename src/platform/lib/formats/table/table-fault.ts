@@ -5,7 +5,7 @@ import { XlsxFault } from '../spreadsheet/xlsx-fault.ts'
 
 /** The file is of a known format, and no table can be read from it. */
 export class FormatFault extends Error {
-  readonly fault: 'bukan_tabel' | 'bersandi' | 'rusak' | 'xls_lama'
+  readonly fault: 'bukan_tabel' | 'bersandi' | 'rusak' | 'xls_lama' | 'huruf_rusak'
   /** The format as officers call it: 'PDF'. */
   readonly format: string
   constructor(fault: FormatFault['fault'], format: string) {
@@ -95,6 +95,13 @@ function explainFormat({ fault: kode, format }: FormatFault): TableRefusal {
         kode,
         pesan: `Berkas ${format} ini dikunci dengan kata sandi.`,
         langkah: 'Buka berkasnya, simpan salinannya tanpa kata sandi, lalu kirim salinan itu.',
+      }
+    case 'huruf_rusak':
+      return {
+        kode,
+        pesan: `Berkas ini ditulis dalam ${format}, tetapi ada huruf yang bukan ${format}, sehingga nama bisa salah dibaca.`,
+        langkah:
+          'Buka berkasnya, betulkan huruf yang tampil aneh, simpan ulang sebagai .xlsx atau CSV, lalu kirim lagi.',
       }
     case 'rusak':
     case 'xls_lama':
