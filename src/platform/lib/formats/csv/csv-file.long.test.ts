@@ -69,7 +69,7 @@ test('one sign of Windows-1252 is enough, among numbers, at the very end or befo
 test('a byte of Windows-1252 in a file of UTF-8 refuses the file, wherever it stands', async () => {
   for (const start of ['\ufeffnik,nama\n', 'nik,nama\n1,Ma’ruf\n'])
     for (const before of [0, 30_000])
-      for (const end of ['2,Sumi\xe9\n', '2,Sumi\xe9']) {
+      for (const end of ['2,Ma\x92ruf\n3,Ani\n', '2,Sumi\xe9']) {
         const rows = Buffer.from(start + '3302161104609001,Ani\n'.repeat(before))
         await assert.rejects(read(Buffer.concat([rows, Buffer.from(end, 'latin1')])), (error) =>
           /bukan UTF-8/.test(explainFault(error)?.pesan ?? ''),

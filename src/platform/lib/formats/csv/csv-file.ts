@@ -45,7 +45,9 @@ const CR_LINE = /^[^\r\n]*\r[^\r\n]/
 const HOLE = '\0'
 const NOT_BLANK = /[^\s,;|]/
 /** What spreadsheets and editors write here. Among all encodings, a few accents would pass for Japanese or Turkish. */
-const ENCODINGS = ['utf-8', 'utf-8-sig', 'utf-16-le', 'utf-16-be', 'windows-1252']
+const ENCODINGS = ['utf-8', 'utf-16-le', 'utf-16-be', 'windows-1252']
+/** The byte order mark, accents and punctuation of UTF-8. Windows-1252 has a letter for every byte, and would read them as "Ã©". */
+const UTF8_SIGN = /\xef\xbb\xbf|[\xc2\xc3][\x80-\xbf]|\xe2\x80/
 
 /**
  * Reads a CSV file in batches; memory use does not grow with the file. The delimiter is the comma, semicolon, tab
@@ -133,7 +135,7 @@ function usualWidth(records: readonly string[][]): number {
 
 /**
  * The text of a file in pieces, without the byte order mark. The first piece that is not ASCII shows its encoding.
- * @throws FormatFault for bytes that this encoding does not have
+ * @throws FormatFault for a file that mixes encodings
  */
 export async function* readText(source: FileSource): AsyncGenerator<string> {
   let decoder: InstanceType<typeof TextDecoder> | undefined
@@ -142,7 +144,7 @@ export async function* readText(source: FileSource): AsyncGenerator<string> {
       const { chardet } = await import('jschardet')
       const { encoding } = chardet.detect(bytes, { includeEncodings: ENCODINGS, maxBytes: bytes.length })
       // it names no encoding for bytes with control characters, which the caller judges
-      decoder = new TextDecoder(encoding?.replace(/(?<=16)-|-sig/i, '') ?? 'windows-1252', { fatal: true })
+      decoder = new TextDecoder(encoding?.replace('16-', '16') ?? 'windows-1252', { fatal: true })
     }
     yield decoder ? decodePiece(decoder, bytes) : bytes.toString('latin1')
   }
@@ -151,6 +153,8 @@ export async function* readText(source: FileSource): AsyncGenerator<string> {
 
 /** Without bytes it ends the text. */
 function decodePiece(decoder: InstanceType<typeof TextDecoder>, bytes?: Buffer): string {
+  if (decoder.encoding === 'windows-1252' && UTF8_SIGN.test(bytes?.toString('latin1') ?? ''))
+    throw new FormatFault('huruf_rusak', 'UTF-8')
   try {
     return decoder.decode(bytes, { stream: bytes !== undefined })
   } catch {
