@@ -242,7 +242,7 @@ test('an export with random life events and misspellings gives exactly those dif
       for (const [n, row] of before.slice(4 * f + 4, 4 * f + 8).entries()) {
         const [hal, change] = EVENTS[event]?.(n, at) || []
         const slipped = SLIPS[slips[n] ?? '']?.(row.nama_lengkap ?? '', row.nik ?? '')
-        const isRenamed = ['letter', 'dropped'].includes(slips[n] ?? '') && !change?.status_dasar
+        const isRenamed = ['letter', 'dropped', 'short'].includes(slips[n] ?? '') && !change?.status_dasar
         truth.push({ ...row, ...change, ...(isRenamed && slipped) })
         file.push({ ...row, ...change, ...slipped })
         for (const one of new Set([hal, slipped && 'mungkin', isRenamed && 'data']))
