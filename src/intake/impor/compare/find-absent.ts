@@ -88,23 +88,37 @@ function isPlainList(impor: Pick<Impor, 'susunan'>): boolean {
   )
 }
 
-/** A source's name is typed, so it is known by the columns that are read. An update of its program may change a few. */
-async function findFilesOfSource({ tx }: Act, impor: Impor, account: Account | null): Promise<EarlierFile[]> {
+/**
+ * A source's name is typed, so it is known by the columns that are read. An update of its program may change a few; then the
+ * files must also have people in common.
+ */
+async function findFilesOfSource(act: Act, impor: Impor, account: Account | null): Promise<EarlierFile[]> {
   const { rows } = await sql<EarlierFile>`
     select sidik_bi, tanggal, susunan from impor
     where kode_kabkota = ${impor.kode_kabkota} and tujuan = 'register' and tahap = 'selesai' and mengganti_id is null`.execute(
-    tx,
+    act.tx,
   )
   const columnsOf = ({ susunan }: Pick<Impor, 'susunan'>): Set<string> =>
     new Set(susunan?.kolom.filter(Boolean))
   const own = columnsOf(impor)
   // a list of recipients may be cut from the export, and differ only by its column of aid
   const hasOnlyRecipients = Boolean(account?.granted) && !account?.unaided
-  return rows.filter((file) => {
-    const theirs = columnsOf(file)
-    const most = hasOnlyRecipients ? 0 : own.intersection(theirs).size / SHARED_PER_OTHER
-    return isPlainList(file) && own.symmetricDifference(theirs).size <= most
-  })
+  const countOther = (file: EarlierFile): number => own.symmetricDifference(columnsOf(file)).size
+  const isSimilar = (file: EarlierFile): boolean =>
+    !hasOnlyRecipients && countOther(file) * SHARED_PER_OTHER <= own.intersection(columnsOf(file)).size
+  const files = rows.filter((file) => isPlainList(file) && (countOther(file) === 0 || isSimilar(file)))
+  if (files.every((file) => countOther(file) === 0)) return files
+  const overlapping = await findOverlappingFiles(act, impor)
+  return files.filter((file) => countOther(file) === 0 || overlapping.has(berkasOfFile(file.sidik_bi)))
+}
+
+/** The names of the files that have made or listed one of the known people of this one. */
+async function findOverlappingFiles({ tx }: Act, { sidik_bi, kode_kabkota }: Impor): Promise<Set<string>> {
+  const { rows } = await sql<{ berkas: string; maker: string }>`
+    select distinct o.berkas, left(o.individu_id::text, 6) as maker from impor_orang own
+    join impor_orang o on o.individu_id = own.individu_id and o.kode_kabkota = own.kode_kabkota
+    where own.kode_kabkota = ${kode_kabkota} and own.berkas = ${berkasOfFile(sidik_bi)}`.execute(tx)
+  return new Set(rows.flatMap(({ berkas, maker }) => [berkas, maker]))
 }
 
 /** The living, unprotected people whom this file or its source has had. */
