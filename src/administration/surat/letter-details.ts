@@ -15,7 +15,7 @@ import type { Surat } from './surat.ts'
 import { PRINTERS } from './waiting.ts'
 import { findStatedByTeam } from './find-stated.ts'
 import { findPins } from './letter-keys.ts'
-import { type Objection, readObjections } from './letter-objections.ts'
+import { type LetterSanggahan, readLetterSanggahan } from './letter-sanggahan.ts'
 import { type Progress, readProgress } from './letter-proposals.ts'
 
 /** What a letter says besides the texts of its notices. */
@@ -29,7 +29,7 @@ export interface Details {
   statedByTeam: ReadonlySet<string>
   /** By notice. */
   outcomes: ReadonlyMap<string, Outcome>
-  objections: ReadonlyMap<string, Objection>
+  sanggahan: ReadonlyMap<string, LetterSanggahan>
   progress: ReadonlyMap<string, Progress>
   changes: ReadonlyMap<string, readonly StatedChange[]>
   deaths: ReadonlyMap<string, string>
@@ -80,7 +80,7 @@ export async function readDetails(act: Act, letters: readonly Letter[]): Promise
     ),
     statedByTeam: new Set(byTeam.map(({ kabar_id }) => kabar_id)),
     outcomes: await readOutcomes(act, [...stated, ...byTeam]),
-    objections: await readObjections(act, byTeam),
+    sanggahan: await readLetterSanggahan(act, byTeam),
     progress: await readProgress(act, notices),
     changes: await readChanges(act, letters, isByOffice),
     deaths: await readDeaths(act, notices),

@@ -2,7 +2,7 @@ import { sayKabar } from '../../core/kabar/kabar.ts'
 import { type Bahasa, fill, wordsIn } from '../../platform/lib/words/words.ts'
 import type { Letter } from './arrange-letters.ts'
 import type { Details } from './letter-details.ts'
-import { writeObjection } from './letter-objections.ts'
+import { writeSanggahan } from './letter-sanggahan.ts'
 import { writeProgress } from './letter-proposals.ts'
 import type { Surat } from './surat.ts'
 import { joinSentences, type Message, NO_MESSAGE } from './write-messages.ts'
@@ -13,8 +13,8 @@ import { joinSentences, type Message, NO_MESSAGE } from './write-messages.ts'
 export function writeUnasked(bahasa: Bahasa, notice: Surat, details: Details): Message | null {
   const { suratKabar: words } = wordsIn(bahasa)
   const { kabar_id, kode, isOpen } = notice
-  const [objection, progress] = [details.objections.get(kabar_id), details.progress.get(kabar_id)]
-  if (objection) return writeObjection(bahasa, notice, objection, details.now)
+  const [stated, progress] = [details.sanggahan.get(kabar_id), details.progress.get(kabar_id)]
+  if (stated) return writeSanggahan(bahasa, notice, stated, details.now)
   if (progress) return writeProgress(bahasa, notice, progress)
   if (kode.startsWith('aduan.') && details.statedByTeam.has(kabar_id))
     return { ...NO_MESSAGE, hasil: sayKabar(bahasa, kode) }

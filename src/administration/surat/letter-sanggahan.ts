@@ -10,13 +10,16 @@ import type { Surat } from './surat.ts'
 import { joinSentences, type Message, NO_MESSAGE } from './write-messages.ts'
 
 /** What a letter says of an objection to its reader. It has nothing of the objector, nor his words. */
-export interface Objection extends Sanggahan {
+export interface LetterSanggahan extends Sanggahan {
   status: string
   jalur: string
 }
 
 /** By notice. */
-export async function readObjections(act: Act, notices: readonly Surat[]): Promise<Map<string, Objection>> {
+export async function readLetterSanggahan(
+  act: Act,
+  notices: readonly Surat[],
+): Promise<Map<string, LetterSanggahan>> {
   const told = notices.filter(({ kode }) => kode.startsWith('sanggahan.'))
   const ids = new Set(told.flatMap(({ perkara_id }) => perkara_id ?? []))
   const cases = ids.size === 0 ? [] : await readPerkara(act, sanggahan, [...ids])
@@ -30,9 +33,9 @@ export async function readObjections(act: Act, notices: readonly Surat[]): Promi
 }
 
 /** What was said of her, and then how to answer or what came of it. */
-export function writeObjection(bahasa: Bahasa, { kode }: Surat, objection: Objection, now: Date): Message {
+export function writeSanggahan(bahasa: Bahasa, { kode }: Surat, stated: LetterSanggahan, now: Date): Message {
   const { sanggah: words } = wordsIn(bahasa).suratKabar
-  const { status, jalur, alasan_sanggahan } = objection
+  const { status, jalur, alasan_sanggahan } = stated
   // a discriminatory claim is not repeated, and "lainnya" says no more than the heading
   const isNamed = status !== 'diskriminatif' && alasan_sanggahan !== 'lainnya'
   const claim = isNamed ? formatText(bahasa, `alasan_sanggahan.${alasan_sanggahan}`) : null
@@ -45,7 +48,7 @@ export function writeObjection(bahasa: Bahasa, { kode }: Surat, objection: Objec
       alasan: status === 'terbukti' ? upheld : words.tetap,
     }
   }
-  const until = kode === 'sanggahan.jawab' && sayAnswerTime(bahasa, objection, now)
+  const until = kode === 'sanggahan.jawab' && sayAnswerTime(bahasa, stated, now)
   return {
     ...NO_MESSAGE,
     hasil: words.judul,
@@ -55,7 +58,11 @@ export function writeObjection(bahasa: Bahasa, { kode }: Surat, objection: Objec
 }
 
 /** Until the letter has arrived, only the earliest last day is known. */
-function sayAnswerTime(bahasa: Bahasa, { jawab_hari, jawab_sampai }: Objection, now: Date): string | null {
+function sayAnswerTime(
+  bahasa: Bahasa,
+  { jawab_hari, jawab_sampai }: LetterSanggahan,
+  now: Date,
+): string | null {
   const { sanggah: words } = wordsIn(bahasa).suratKabar
   if (jawab_sampai !== null) return fill(words.sampai, { tanggal: formatTanggal(bahasa, jawab_sampai) })
   if (jawab_hari === null) return null
