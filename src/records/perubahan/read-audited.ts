@@ -30,7 +30,7 @@ export async function hasAuditEntry(
   if (rows.some(({ jenis }) => jenis !== 'individu.record_kepesertaan')) return true
   if (rows.length === 0) return false
   const { rows: waiting } = await sql`
-    select from (${unconfirmedNotesSql(kode_kabkota, ['petugas'])}) n
+    select 1 from (${unconfirmedNotesSql(kode_kabkota, ['petugas'])}) n
     where n.individu_id = any (${records}::uuid[]) and n.waktu >= ${since}`.execute(tx)
   return waiting.length < rows.length
 }
