@@ -40,7 +40,7 @@ export const sanggahan = defineKind('sanggahan', {
     { dari: ['menunggu_jawaban', 'menunggu_kunjungan'], tindakan: 'dismissSanggahan', oleh: SCREENING, ke: { diskriminatif: '' }, jalur: ['tidak_layak'] },
     { dari: ['disaring'], tindakan: 'askAnswer', oleh: SCREENING, ke: { menunggu_jawaban: '' }, jalur: ['tidak_layak'] },
     { dari: ['menunggu_jawaban'], tindakan: 'recordTold', oleh: LAPANGAN, ke: { menunggu_jawaban: '' }, jalur: ['tidak_layak'] },
-    { dari: ['menunggu_jawaban', 'menunggu_kunjungan'], tindakan: 'answerSanggahan', oleh: { subjek: 'pengisi', ...LAPANGAN }, ke: { menunggu_kunjungan: 'kata' }, jalur: ['tidak_layak'] },
+    { dari: ['menunggu_jawaban', 'menunggu_kunjungan'], tindakan: 'answerSanggahan', oleh: { subjek: 'pengisi', ...LAPANGAN, ...SCREENING }, ke: { menunggu_kunjungan: 'kata' }, jalur: ['tidak_layak'] },
     { dari: ['menunggu_jawaban'], tindakan: 'endAnswerTime', oleh: SISTEM, ke: { menunggu_kunjungan: '' }, jalur: ['tidak_layak'] },
     { dari: ['menunggu_kunjungan'], tindakan: 'verifySanggahan', oleh: LAPANGAN, ke: { diverifikasi: 'kata' }, jalur: ['tidak_layak'], syarat: 'desa_lain' },
     { dari: ['disaring'], tindakan: 'verifySanggahan', oleh: LAPANGAN, ke: { diverifikasi: 'kata' }, jalur: ['layak'], syarat: 'desa_lain' },
