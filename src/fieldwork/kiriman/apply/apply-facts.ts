@@ -42,8 +42,11 @@ export async function applyFacts(
   for (const answers of kiriman.anggota.filter((one) => !isFinding(one))) {
     const individu_id = textOf(answers, 'individu_id')
     const fakta = facts.get(individu_id ?? '')
+    // the visitor came to meet whoever was proposed; the others may have been out
+    const isProposed = about.cases.some((one) => one.individu_id === individu_id)
+    const isWitnessed = (answers['dijawab_sendiri'] ?? isProposed) === true
     if (fakta && answers['keberadaan'] === 'tinggal')
-      bagian.push(...(await applyMember(act, seen, fakta, answers)))
+      bagian.push(...(await applyMember({ ...act, isWitnessed }, seen, fakta, answers)))
     else bagian.push({ kunci: `anggota/${individu_id}`, sebab: 'anggota' })
   }
   const heard = kiriman.anggota.flatMap((answers) => {
@@ -88,12 +91,11 @@ async function applyDwelling(
 
 /** A member's missing facts, and the job, schooling and health, where they differ from the register's. */
 export async function applyMember(
-  applier: Act,
+  act: Act,
   seen: Seen,
   fakta: IndividuVersi,
   answers: Jawaban,
 ): Promise<Bagian[]> {
-  const act: Act = { ...applier, isWitnessed: answers['dijawab_sendiri'] !== false }
   const { terima_id, tanggal: mulai } = seen
   const { individu_id, kode_desa } = fakta
   const known = answersOf(fakta, mulai)
