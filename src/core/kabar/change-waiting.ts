@@ -30,6 +30,18 @@ export async function cancelReported({ tx }: Act, { individu_id, kode_kabkota }:
     and kode = any (${TO_PHONE_ON_RECORD}::text[]) and status = 'antre'`.execute(tx)
 }
 
+/** The newest report of her death stands on paper, which may be in her hands. */
+export async function isReportPrinted(
+  { tx }: Act,
+  { individu_id, kode_kabkota }: IndividuRow,
+): Promise<boolean> {
+  const { rows } = await sql<{ isPrinted: boolean }>`
+    select cetakan_id is not null as "isPrinted" from kabar
+    where individu_id = ${individu_id} and kode_kabkota = ${kode_kabkota} and kode = 'individu.dikabarkan_meninggal'
+    order by created_at desc limit 1`.execute(tx)
+  return rows[0]?.isPrinted ?? false
+}
+
 /** Cancels a case's waiting notices to its person. Returns whether any of its notices was sent or printed. */
 export async function cancelOfCase(
   act: Act,

@@ -14,7 +14,7 @@ import { periodeOf } from '../../../core/periode/wib.ts'
 import { notifyReported } from './notify-reported.ts'
 import { recountPayee } from '../../../core/kepesertaan/enqueue-recount.ts'
 import { enqueuePassing } from '../../../core/kepesertaan/passed-on.ts'
-import { cancelReported, cancelIfWaiting } from '../../../core/kabar/change-waiting.ts'
+import { cancelReported, cancelIfWaiting, isReportPrinted } from '../../../core/kabar/change-waiting.ts'
 
 interface Survivor {
   individu_id: string
@@ -39,6 +39,8 @@ export async function followKematian(act: Act, said: NewKeterangan): Promise<'hi
   if (is !== was && was !== null) await cancelReported(act, person)
   if (is !== was && said.arah === 'meninggal')
     await notifyReported(act, person, { keterangan_id: said.keterangan_id, isDead: is === 'tercatat' })
+  if (was === 'dikabarkan' && is === null && (await isReportPrinted(act, person)))
+    await notifyAlive(act, person)
   if (status === 'hidup' && before) await retractKabarDuka(act, person, before.keterangan_id)
   if (status === 'hidup' || before) return status
   const notice = { kode: 'individu.kabar_duka', pembawa: 'desa', periode: periodeOf(act.now) } as const
@@ -59,13 +61,13 @@ export function deathNoticeId(keterangan_id: string): string {
 }
 
 /** The notice of a wrong death is cancelled, or corrected if it may have arrived. */
-async function retractKabarDuka(
-  act: Act,
-  { individu_id, kode_desa, kode_kabkota }: Survivor,
-  keterangan_id: string,
-): Promise<void> {
-  const rows = await cancelIfWaiting(act, kode_kabkota, deathNoticeId(keterangan_id))
+async function retractKabarDuka(act: Act, person: Survivor, keterangan_id: string): Promise<void> {
+  const rows = await cancelIfWaiting(act, person.kode_kabkota, deathNoticeId(keterangan_id))
   if (rows.some(({ isPrinted }) => !isPrinted)) return
+  await notifyAlive(act, person)
+}
+
+async function notifyAlive(act: Act, { individu_id, kode_desa, kode_kabkota }: Survivor): Promise<void> {
   const notice = { kode: 'individu.masih_hidup', pembawa: 'desa', periode: periodeOf(act.now) } as const
   await insertKabar(act, [{ ...notice, individu_id, kode_desa, kode_kabkota }])
 }
