@@ -1244,8 +1244,9 @@ create index tiket_asal on tiket (asal_id) where (asal_id is not null);
 create index tiket_kunci on tiket (kunci) where (kunci is not null);
 create index tiket_perkara_id on tiket (perkara_id);
 create policy lingkup on tiket using (dalam_lingkup(kode_kabkota, null) and perkara_tampak(perkara_id));
-grant update (pin_bi, pin_sendiri, dibuka, lewat, kunci) on tiket to setara_nasional, setara_pekerja;
+grant update (pin_bi, pin_sendiri, dibuka, lewat, kunci) on tiket to setara_nasional;
 grant insert, select on tiket to setara_nasional, setara_pekerja, setara_petugas;
+grant update (pengusul, pin_bi, pin_sendiri, dibuka, lewat, kunci) on tiket to setara_pekerja;
 grant update (pengusul, pin_bi, pin_sendiri, dibuka, asal_id, asal_pin_bi, lewat, kunci) on tiket to setara_petugas;
 
 create table catatan (

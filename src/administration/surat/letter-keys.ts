@@ -36,12 +36,16 @@ export async function giveLetterKeys(act: Act, addressed: Letter): Promise<Lette
   }
 }
 
-/** The outsider's ticket shows no result, so the person gets a second one. It has no PIN until it is printed. */
+/**
+ * The outsider's ticket shows no result, so the person gets a second one. It comes with a decision: until the visit, only he
+ * has vouched for the address.
+ */
 async function giveOwnTickets(act: Act, notices: readonly Surat[]): Promise<Surat[]> {
   const given: Surat[] = []
   for (const one of notices) {
     const { keyed_id, kode_kabkota } = one
-    if (!one.isFromOutsider || one.isDead || one.kiriman_id !== null || keyed_id === null) {
+    const isDue = one.isFromOutsider && !one.isDead && KABAR_RULES[one.kode].kind === 'decision'
+    if (!isDue || one.kiriman_id !== null || keyed_id === null) {
       given.push(one)
       continue
     }
@@ -84,9 +88,10 @@ export async function findPins(
     else if (one.lacksReceipt) printed.push(await issuePin(act, usulan, one, { tiket, pin }))
   }
   // whoever carries a closed letter can open it
+  const carried = notices.filter(({ isOpen, isCarriedByOffice }) => isOpen && !isCarriedByOffice)
   await markSeen(
     act,
-    printed.filter(({ perkara_id }) => byCase.get(perkara_id)?.isOpen),
+    printed.filter(({ perkara_id }) => carried.some(({ keyed_id }) => keyed_id === perkara_id)),
   )
   return new Map(printed.map(({ tiket, pin }) => [tiket, pin]))
 }

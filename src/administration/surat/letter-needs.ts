@@ -124,6 +124,7 @@ export async function findCarrying(act: Act, letters: readonly Letter[]): Promis
 /** A case team's letter is neutral, unless it answers a report. */
 function isReasonOral({ kode, isOpen, isDead, isSealed }: Surat): boolean {
   if (kode.startsWith('aduan.') && !isSealed) return false
+  if (kode === 'individu.dikabarkan_meninggal') return !isOpen
   return !isOpen && !isDead && KABAR_RULES[kode].closed !== undefined && !kode.startsWith('perubahan.')
 }
 

@@ -37,10 +37,11 @@ export async function readProgress(act: Act, notices: readonly Surat[]): Promise
 
 async function findProgress(
   act: Act,
-  { kode, individu_id }: Surat,
+  { kode, individu_id, isFromOutsider }: Surat,
   perkara_id: string,
 ): Promise<Progress | null> {
-  if (kode === 'usulan.perlu_dilengkapi') return findRequest(act, usulan, perkara_id)
+  // these words speak to whoever made the proposal, and may name him
+  if (kode === 'usulan.perlu_dilengkapi') return isFromOutsider ? null : findRequest(act, usulan, perkara_id)
   if (kode === 'rujukan.kurang') return findRequest(act, rujukan, perkara_id)
   if (kode === 'usulan.janji') {
     const janji = (await findComing(act, [perkara_id])).get(perkara_id)

@@ -1,4 +1,5 @@
 import { type RawBuilder, sql } from 'kysely'
+import { isFromOutsiderSql } from '../../core/kabar/from-outsider.ts'
 import { LETTER_ONLY } from '../../core/kabar/kabar-rules.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import type { Keperluan } from '../../platform/audit/keperluan.ts'
@@ -154,6 +155,9 @@ export async function pickNotices(
 const IS_UNDER_KEY = sql`(t.asal_id is not null or t.pin_sendiri is not true and (p.jalur = 'khusus'
   or i.protection_level = 'biasa' and i.status_hidup <> 'pindah' and i.kode_desa = p.kode_desa))`
 
+const IS_FROM_OUTSIDER = sql`coalesce((select c.jenis = 'usulan' and ${isFromOutsiderSql('c')} from perkara c
+  where c.perkara_id = r.perkara_id and c.kode_kabkota = k.kode_kabkota), false)`
+
 /** These notices, oldest first. This is logged for each person. */
 export async function readNotices(
   act: Act,
@@ -170,8 +174,8 @@ export async function readNotices(
       i.protection_level <> 'biasa' as "isSealed", ${IS_PRINTED} as "isPrinted", k.cetakan_dinas_id is not null as "isPrintedByOffice",
       k.antar, k.berubah, k.dicetak_dinas is not null as "isShut", ${WAITS_SINCE} as "waitsSince",
       ${IS_BY_OFFICE} as "isCarriedByOffice",
-      r.perkara_id as keyed_id, t.sebagai, t.kunci is not null as "isJoined", o.ada is not null as "isFromOutsider",
-      coalesce(r.jenis = 'usulan' and r.kanal = 'impor', false) or o.ada is not null as "lacksReceipt",
+      r.perkara_id as keyed_id, t.sebagai, t.kunci is not null as "isJoined", ${IS_FROM_OUTSIDER} as "isFromOutsider",
+      coalesce(r.jenis = 'usulan' and r.kanal = 'impor', false) or ${IS_FROM_OUTSIDER} as "lacksReceipt",
       coalesce(r.jenis = 'usulan' and t.lewat = 'desa', false) as "isFromVillage"
     from ${NOTICES}
     ${joinVillage(sql`k.kode_desa`)}
@@ -179,10 +183,6 @@ export async function readNotices(
     left join perkara p on p.perkara_id = k.perkara_id and p.kode_kabkota = k.kode_kabkota
     left join perkara r on r.kode_kabkota = k.kode_kabkota
       and r.perkara_id = case when p.jenis = 'rujukan' then p.akar_id else p.perkara_id end
-    left join lateral (
-      select true as ada from tiket t
-      where t.perkara_id = r.perkara_id and t.kode_kabkota = k.kode_kabkota and r.jenis = 'usulan' and t.pengusul = 'lain'
-      limit 1) o on true
     left join lateral (
       select t.kiriman_id, t.sebagai, t.pin_bi, t.kunci, t.lewat, case
         when t.kunci is not null and (r.jenis = 'usulan' or k.kode <> all (${LETTER_ONLY}::text[])) and ${IS_UNDER_KEY} then t.kunci

@@ -4,8 +4,9 @@ import { after, afterEach, test } from 'node:test'
 import sharp from 'sharp'
 import { caseWeb } from '../../../test/support/citizen/case-web.ts'
 import { openCase, Reader, receiptOf } from '../../../test/support/browser.ts'
-import { advanceCase, step, verify } from '../../../test/support/cases.ts'
+import { actOn, advanceCase, step, verify } from '../../../test/support/cases.ts'
 import { createNotices } from '../../../test/support/citizen/notices.ts'
+import { createPendampingForTest, dampingi, dampinganOf } from '../../../test/support/citizen/pendamping.ts'
 import { objectTo } from '../../../test/support/citizen/sanggahan.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
 import { readLetterTexts } from '../../../test/support/files/pdf-text.ts'
@@ -15,8 +16,9 @@ import { act, createRegency, DESA, type OfficerName } from '../../../test/suppor
 import { createWholeApp } from '../../../test/support/whole-app.ts'
 import { createCode } from '../../platform/lib/codes/crockford.ts'
 import { readFoto } from '../../core/foto/read-foto.ts'
+import { handTiket } from '../../core/perkara/citizen/tiket.ts'
 import { getRow } from '../../core/perkara/perkara-store.ts'
-import { addFoto } from '../../intake/usulan/public.ts'
+import { addFoto, submitUsulan } from '../../intake/usulan/public.ts'
 import { openTicket } from '../akses/ticket/holder.ts'
 import type { KodeKabar } from '../../core/kabar/kabar.ts'
 import { KABAR_RULES } from '../../core/kabar/kabar-rules.ts'
@@ -45,7 +47,7 @@ async function post(who: OfficerName, path: string, input: object) {
 async function print(who: OfficerName, query = '', cetakan_id = randomUUID()) {
   const answer = await ask(who, 'GET', `/petugas/kabar/surat.pdf?cetakan=${cetakan_id}${query}`)
   assert.equal(answer.statusCode, 200, answer.body)
-  return readLetterTexts(answer.rawPayload).filter((one) => one.startsWith('Kabar untuk'))
+  return readLetterTexts(answer.rawPayload).filter((one) => one.includes('Kabar untuk'))
 }
 
 /** The office's closed letters, the case team's and the village's. */
@@ -104,6 +106,8 @@ test('proposed by a neighbour and found eligible, she gets one letter in her for
   const { body } = await openWith(letter)
   assert.match(body, /Memenuhi syarat/)
   assert.doesNotMatch(body + letter, /Darso|081299990000/)
+  const route = await owner.query('select lewat from tiket where tiket = $1', [readKey(letter).tiket])
+  assert.deepEqual(route.rows, [{ lewat: 'langsung' }], 'the village never had this letter')
   assert.doesNotMatch((await openCase(app, key)).body, /Memenuhi syarat/)
 })
 
@@ -137,6 +141,14 @@ async function drawFoto(background: string) {
   return 'galat' in read ? assert.fail(read.galat) : read
 }
 
+async function propose(way: string, nama_lengkap: string): Promise<string> {
+  if (way === 'desa')
+    return findCase((await post('rina', 'desa/startUsulan', { kode_desa: DESA, nama_lengkap })).hasil.tiket)
+  if (way !== 'pendamping') return (await askVisit(way, nama_lengkap, way === 'lain' ? STORY : {})).perkara_id
+  const companion = await createPendampingForTest(regency, `Pendamping ${nama_lengkap}`)
+  return (await dampingi(regency, regency.setara.berkas, companion, dampinganOf(nama_lengkap))).perkara_id
+}
+
 const ENDINGS = {
   layak: /memenuhi syarat/,
   tidak_layak: /Alasannya: .*keberatan.* setidaknya sampai \d+/,
@@ -145,16 +157,12 @@ const ENDINGS = {
 
 test('by every way in and at every ending, a proposal’s letter says what happened, and each PIN in it opens', async () => {
   for (const [status, said] of Object.entries(ENDINGS))
-    for (const way of ['diri', 'keluarga', 'lain', 'desa']) {
+    for (const way of ['diri', 'keluarga', 'lain', 'desa', 'pendamping']) {
       const nama_lengkap = `Ibu ${way} ${status.replaceAll('_', ' ')}`
-      const entered =
-        way === 'desa' && (await post('rina', 'desa/startUsulan', { kode_desa: DESA, nama_lengkap }))
-      const perkara_id = entered
-        ? await findCase(entered.hasil.tiket)
-        : (await askVisit(way, nama_lengkap, way === 'lain' ? STORY : {})).perkara_id
+      const perkara_id = await propose(way, nama_lengkap)
       if (status === 'perlu_dilengkapi')
         await post('budi', `perkara/${perkara_id}/requestCompletion`, { kata: 'Alamatnya kurang jelas.' })
-      else await advanceCase(regency, perkara_id, status, entered ? 'desa' : 'langsung')
+      else await advanceCase(regency, perkara_id, status, way === 'desa' ? 'desa' : 'langsung')
       const [letter = '', ...more] = await printAll()
       assert.deepEqual(more, [], nama_lengkap)
       // whoever holds a receipt reads good news on the page
@@ -162,12 +170,46 @@ test('by every way in and at every ending, a proposal’s letter says what happe
         assert.equal(letter, '')
         continue
       }
+      // before the visit, nobody but the outsider has vouched for her address
+      if (status === 'perlu_dilengkapi' && way === 'lain') {
+        assert.match(letter, /mengusulkan Anda(?!.*(Alamatnya|PIN)).*perlu dilengkapi/)
+        continue
+      }
       assert.match(letter, said)
       assert.equal(letter.includes('mengusulkan Anda'), way === 'lain', letter)
       assert.doesNotMatch(letter, /Darso/)
-      if (way === 'lain' || entered) await openWith(letter)
+      if (way === 'lain' || way === 'desa') await openWith(letter)
       else assert.match(letter, /Bila sudah punya PIN-nya/)
     }
+})
+
+test('her key shares no envelope with the household, and a visitor’s second ticket makes nobody an outsider', async () => {
+  const { individu_id, others } = await createFamily(regency, 'Darso Suami', DESA, {
+    others: ['Sarni Istri'],
+  })
+  const wife = { individu_id: others[0]?.individu_id ?? '', kode_desa: DESA }
+  const perkara_id = randomUUID()
+  const sent = {
+    kanal: 'web',
+    jalur: 'langsung',
+    jenis_usulan: 'masuk_dtks',
+    sumber_usulan: 'warga',
+  } as const
+  await actOn(regency, perkara_id, 'warga', (a) =>
+    submitUsulan.take(a, [
+      { ...wife, ...sent, perkara_id, peristiwa_id: randomUUID(), ke: 'diajukan', pengusul: 'lain' },
+    ]),
+  )
+  await advanceCase(regency, perkara_id, 'layak', 'langsung')
+  await notices.tell(individu_id)
+  const own = await askVisit('diri', 'Bu Mandiri')
+  const second = { perkara_id: own.perkara_id, kiriman_id: randomUUID(), kode_kabkota: '3201' }
+  await act(regency, 'asep', (a) => handTiket(a, [{ ...second, sebagai: 'pembuat', pengusul: 'lain' }]))
+  await advanceCase(regency, own.perkara_id, 'layak', 'langsung')
+  const [his = '', hers = '', ...more] = (await printAll()).toSorted()
+  assert.deepEqual(more, [])
+  assert.match(his, /^Kabar untuk Darso Suami (?!.*(Sarni|PIN|mengusulkan))/)
+  assert.match(hers, /^Kabar untuk Sarni Istri .*PIN: /)
 })
 
 test('eligibility is told once, also when the proposal returns to that status, and not after a take-back', async () => {
@@ -218,7 +260,8 @@ test('each ending of an objection is told with its result, but a discriminatory 
     const { take } = await objectAndAsk(`Pak ${ke.replaceAll('_', ' ')}`)
     await take('budi', 'askAnswer')
     await printAll()
-    await take('asep', 'answerSanggahan', { kata: 'Itu milik pabrik.' })
+    // whoever has brought the letter writes her answer down
+    await take(ke === 'terbukti' ? 'budi' : 'asep', 'answerSanggahan', { kata: 'Itu milik pabrik.' })
     if (ke === 'diskriminatif') await take('budi', 'dismissSanggahan')
     else {
       await take('dewi', 'verifySanggahan', { kata: 'Dilihat di rumah.' })
@@ -267,6 +310,14 @@ test('a death that is confirmed before the print makes one letter, and a withdra
   await tellDeath('asep', dead.individu_id, 'desa')
   await tellDeath('rina', alive.individu_id, 'kunjungan', 'hidup')
   assert.match((await printAll()).join('\n'), /^Kabar untuk Karno atau(?!.*(duka yang|diperiksa))[^\n]*$/)
+})
+
+test('a report of death that is withdrawn after its letter is followed by another', async () => {
+  const { individu_id } = await createFamily(regency, 'Bu Sehat', DESA)
+  await tellDeath('rina', individu_id, 'keluarga')
+  await printAll()
+  await tellDeath('rina', individu_id, 'kunjungan', 'hidup')
+  assert.match((await printAll()).join(), /^Kabar untuk Bu Sehat .*Anda tercatat hidup/)
 })
 
 test('a report of death that no SMS can carry becomes a letter', async () => {

@@ -5,6 +5,7 @@ import { isKnownCitus } from '../../platform/db/citus.ts'
 import { OWN_CHANGES } from '../../core/kabar/changes.ts'
 import { codesSql } from '../../core/kabar/codes-sql.ts'
 import { codesWhere, NEWS } from '../../core/kabar/kabar-rules.ts'
+import { isFromOutsiderSql } from '../../core/kabar/from-outsider.ts'
 import { isOvertakenSql } from '../../core/kabar/overtaken.ts'
 import { IS_CLOSED } from '../../core/kabar/paper.ts'
 import { caresFor } from '../../core/perkara/case-team.ts'
@@ -56,15 +57,17 @@ export const IS_WAITING = sql`k.kanal = 'surat' and k.status = 'antre' and k.kod
   and not ${isOvertakenSql('k')}`
 
 /**
- * A notice is also private by its case: health, an objection and what follows from it, somebody's own wish to leave, and a case
- * with an appeal, which its ticket would open to the household. So is a kind that is not named here. A secret appeal does
- * not count: the village would see that the office has printed her letter apart.
+ * A notice is also private by its case: health, an objection and what follows from it, somebody's own wish to leave, an
+ * outsider's proposal, whose sender may live in the house, and a case with an appeal, which its ticket would open to the
+ * household. So is a kind that is not named here. A secret appeal does not count:
+ * the village would see that the office has printed her letter apart.
  */
 export const IS_PRIVATE = sql`(k.kode = any (${codesSql(codesWhere(({ isPrivate }) => isPrivate))})
   or coalesce(string_to_array(k.berubah, ' ') && ${OWN_CHANGES}::text[], false)
   or k.perkara_id is not null and coalesce((
     select c.jenis not in ('usulan', 'perbaikan', 'rujukan', 'perubahan', 'kelayakan', 'akses', 'kejadian')
       or c.jalur = 'keinginan_sendiri'
+      or c.jenis in ('usulan', 'rujukan') and ${isFromOutsiderSql('c')}
       or c.jenis = 'kelayakan' and coalesce((
         select y.program = 'PBI' or y.komponen_bi is not null or y.sumber_kelayakan = 'sanggahan' from kelayakan y
         where y.perkara_id = c.perkara_id and y.kode_kabkota = c.kode_kabkota), true)

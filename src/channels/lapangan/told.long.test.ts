@@ -220,6 +220,11 @@ test('a stored number of a reporter goes, also from the past and from notices, u
       ['5678', 0, 2],
     ])
   }
+  const tickets = await testDb.owner.query(
+    `select pengusul from tiket join perkara using (perkara_id) where individu_id = any ($1) order by pengusul`,
+    [people.slice(1, 3)],
+  )
+  assert.deepEqual(tickets.rows, [{ pengusul: 'keluarga' }, { pengusul: 'lain' }])
   const past = `/petugas/individu/${people[0]}?keperluan=diperiksa&hari=2026-11-10`
   assert.match(await read('budi', past), HIS)
   assert.match(await read('rina', past), /RT 09/)

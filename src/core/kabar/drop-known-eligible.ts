@@ -1,6 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { inRegency } from '../../platform/db/citus.ts'
+import { isFromOutsiderSql } from './from-outsider.ts'
 import type { NewKabar } from './kabar-store.ts'
 
 /**
@@ -15,11 +16,9 @@ export async function dropKnownEligible(
   if (eligible.length === 0) return notices
   const { rows } = await sql<{ perkara_id: string }>`
     select p.perkara_id from perkara p
-    join tiket t on t.perkara_id = p.perkara_id and t.kode_kabkota = p.kode_kabkota and t.pengusul = 'lain'
     join peristiwa e on e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota and e.urutan = p.urutan
-    where p.perkara_id = any (${eligible}::uuid[]) and ${inRegency(act.tx, 'p')} and e.tindakan = 'verifyUsulan'`.execute(
-    act.tx,
-  )
+    where p.perkara_id = any (${eligible}::uuid[]) and ${inRegency(act.tx, 'p')} and e.tindakan = 'verifyUsulan'
+      and ${isFromOutsiderSql('p')}`.execute(act.tx)
   const untold = new Set(rows.map((row) => row.perkara_id))
   return notices.filter(({ kode, perkara_id }) => kode !== 'usulan.layak' || untold.has(perkara_id ?? ''))
 }

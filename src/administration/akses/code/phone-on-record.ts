@@ -41,7 +41,7 @@ async function isMerelyTyped(act: Act, person: Person, { sumber }: IndividuVersi
     select p.*, t.pengusul from perkara p
     join tiket t on t.perkara_id = p.perkara_id and t.kode_kabkota = p.kode_kabkota and t.sebagai = 'pembuat'
     where p.individu_id = ${individu_id} and p.kode_kabkota = ${kode_kabkota}
-    order by t.created_at, t.pengusul = 'diri'`.execute(act.tx)
+    order by t.created_at, t.pengusul is not distinct from 'diri'`.execute(act.tx)
   const form = rows.find(({ perkara_id }) => newIndividuOf(perkara_id) === individu_id)
   if (!form) return UNCHECKED.includes(sumber)
   if (form.kanal === 'impor') return false

@@ -31,8 +31,12 @@ export async function excludeSender(
     const nomor = readPhoneNumber(telepon ?? '')
     return nomor !== null && numbers.includes(nomor) && nomor !== readPhoneNumber(visited.telepon ?? '')
   }
-  if (isSenders(await findSmsNumber(act, kode_kabkota, individu_id))) await dropForeignTarget(act, person)
-  if (isSenders((await findFakta(act, individu_id)).telepon)) {
+  const { telepon } = await findFakta(act, individu_id)
+  // an officer who types his sheet sends her notices to his number, also where she was registered before
+  const own = [visited.telepon, isSenders(telepon) ? null : telepon].map((one) => readPhoneNumber(one ?? ''))
+  const target = await findSmsNumber(act, kode_kabkota, individu_id)
+  if (target !== null && !own.includes(target)) await dropForeignTarget(act, person)
+  if (isSenders(telepon)) {
     const source = { sumber: 'kunjungan', tanggal_sumber: visited.tanggal }
     await changeIndividu(act, { ...source, individu_id, fakta: { telepon: null } })
   }

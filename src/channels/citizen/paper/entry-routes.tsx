@@ -205,7 +205,8 @@ async function findKnown(act: Act, id: string): Promise<{ tiket: string; isVisib
   const { rows } = await sql<{ tiket: string; isVisible: boolean }>`
     select t.tiket, p.perkara_id is not null as "isVisible"
     from tiket t left join perkara p on p.perkara_id = t.perkara_id and p.kode_kabkota = t.kode_kabkota
-    where t.perkara_id = ${id} and t.sebagai = 'pembuat'`.execute(act.tx)
+    where t.perkara_id = ${id} and t.sebagai = 'pembuat'
+    order by t.created_at, t.pengusul is not distinct from 'diri'`.execute(act.tx)
   return rows[0] ?? null
 }
 

@@ -4,6 +4,7 @@ import { changeIndividu } from '../../../core/penduduk/change-individu.ts'
 import { findVersionsBulk, lockIndividu } from '../../../core/penduduk/open-individu.ts'
 import { findPopulatedKabkota } from '../../../core/penduduk/populated-kabkota.ts'
 import { catatanCell } from '../../../core/perkara/catatan.ts'
+import { recordSheetSender } from '../../../core/perkara/citizen/outsider-tickets.ts'
 import { newIndividuOf } from '../../../intake/usulan/public.ts'
 import { type Act, type ActDeps, runAct } from '../../../platform/audit/act.ts'
 import { findAuditBySubject, openAudit } from '../../../platform/audit/audit-store.ts'
@@ -25,6 +26,7 @@ interface Sent {
 /**
  * Job: takes the number that an earlier version stored from a third person's form off the record of whom he proposed, and
  * stops her notices to it. It stays in the form on the case, and wherever an officer has recorded it since.
+ * The ticket of his sheet becomes a neighbour's.
  */
 export async function removeReportersNumbers(deps: ActDeps, sistem: Actor): Promise<void> {
   for (const kode of await runAct(deps, sistem, findPopulatedKabkota)) {
@@ -55,12 +57,14 @@ async function removeNumbers(act: Act, kode_kabkota: string, cases: readonly Sen
     const versions = versionsOf.get(sent.individu_id) ?? []
     const isNew = sent.individu_id === newIndividuOf(sent.perkara_id)
     // a request for insurance keeps no form, but its number is in the record that it made
-    const { isReporter, telepon } = readFormSender(forms.get(sent.perkara_id) ?? '') ?? {
-      isReporter: sent.pengusul === 'lain',
+    const { untuk, telepon } = readFormSender(forms.get(sent.perkara_id) ?? '') ?? {
+      untuk: sent.pengusul,
       telepon: isNew ? versions[0]?.telepon : null,
     }
+    if (sent.pengusul === null && (untuk === 'lain' || untuk === 'keluarga'))
+      await recordSheetSender(act, { perkara_id: sent.perkara_id, kode_kabkota }, untuk)
     const nomor = readPhoneNumber(telepon ?? '')
-    if (!isReporter || nomor === null || versions.length === 0) continue
+    if (untuk !== 'lain' || nomor === null || versions.length === 0) continue
     const isOnRecord = readPhoneNumber(versions.at(-1)?.telepon ?? '') === nomor
     if (isOnRecord && !(isNew && (await removeUnlessRecorded(act, sent.individu_id)))) continue
     if (sent.kanal === 'kertas' && (await findTargetsOf(act, nomor)).includes(sent.individu_id))

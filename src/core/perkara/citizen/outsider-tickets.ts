@@ -1,6 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
+import { isFromOutsiderSql } from '../../kabar/from-outsider.ts'
 import type { PerkaraRow } from '../perkara-store.ts'
 
 // A proposal that an outsider made has two tickets: his, and the one that a letter gives the person.
@@ -25,7 +26,22 @@ export async function isLetterTicket(
 }
 
 export async function isSentByOutsider({ tx }: Act, { perkara_id, kode_kabkota }: CaseKey): Promise<boolean> {
-  const { rows } = await sql`select from tiket
-    where perkara_id = ${perkara_id} and kode_kabkota = ${kode_kabkota} and pengusul = 'lain'`.execute(tx)
+  const { rows } = await sql`select from perkara p
+    where p.perkara_id = ${perkara_id} and p.kode_kabkota = ${kode_kabkota} and ${isFromOutsiderSql('p')}`.execute(
+    tx,
+  )
   return rows.length > 0
+}
+
+/** Notes on the first ticket of a typed sheet whom its form names as the sender. */
+export async function recordSheetSender(
+  { tx }: Act,
+  { perkara_id, kode_kabkota }: CaseKey,
+  pengusul: 'keluarga' | 'lain',
+): Promise<void> {
+  await sql`update tiket t set pengusul = ${pengusul} from peristiwa e
+    where t.perkara_id = ${perkara_id} and t.kode_kabkota = ${kode_kabkota} and t.pengusul is null
+      and e.perkara_id = t.perkara_id and e.kode_kabkota = t.kode_kabkota and e.peristiwa_id = t.kiriman_id`.execute(
+    tx,
+  )
 }
