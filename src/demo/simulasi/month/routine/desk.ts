@@ -65,7 +65,8 @@ async function answerFindings({ team }: Stage): Promise<void> {
   ]
   for (const item of new Map(items.map((one) => [one.href, one])).values()) {
     const program = NATIONAL_PROGRAMS.find((one) => item.href.includes(`/${one}/temuan`))
-    if (program === undefined) continue
+    // a visitor of the tour may have reported a payment as missing, and that is answered case by case
+    if (program === undefined || readQuery(item, 'jenis') === 'tidak_sampai') continue
     for (const officer of [first, kepala])
       await officer.act('pembayaran', 'resolveTemuan', item.href, {
         program,
