@@ -25,14 +25,16 @@ const look = (who: OfficerName, id: string) =>
     return lookSanggahan(a, perkara)
   })
 
-test('officers who examine an objection read its text, and never see who wrote it; opening it is logged', async () => {
+test('a verifier reads an objection’s text, its visitor only the reason, and neither who wrote it; opening it is logged', async () => {
   await createCitizen(regency, 'Bu Sariyem')
   const id = await submit('Bu Sariyem', 'satu')
   await submit('Bu Sariyem', 'dua')
   for (const who of ['budi', 'asep'] as const) {
     const seen = await look(who, id)
     assert.equal(seen.title, 'Bu Sariyem')
-    assert.match(JSON.stringify(seen), /dua mobil \(satu\)[\s\S]*Disampaikan orang lain[\s\S]*\(dua\)/)
+    const said =
+      who === 'budi' ? /dua mobil \(satu\).*Disampaikan orang lain.*\(dua\)/ : /^(?!.*dua mobil).*Alamat/
+    assert.match(JSON.stringify(seen), said)
     assert.doesNotMatch(JSON.stringify(seen), /Rahasia|web/)
   }
   const { rows } = await testDb.owner.query(

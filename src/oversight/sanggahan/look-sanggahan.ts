@@ -8,9 +8,11 @@ import { normalizeNama } from '../../platform/lib/text/name.ts'
 import { openIndividu } from '../../core/penduduk/open-individu.ts'
 import type { Cell, Choice, Look } from '../../core/perkara/look.ts'
 import type { Perkara } from '../../core/perkara/perkara-store.ts'
+import { readSteps } from '../../core/perkara/read-steps.ts'
 import type { Sanggahan } from './details.ts'
 import { type Told, readTexts } from './isi.ts'
 import { SERIES_DAYS, SERIES_COUNT } from './limits.ts'
+import { sanggahan } from './steps.ts'
 
 /**
  * Roles that examine an objection. The village office types in objections that come on paper, but can't read them
@@ -34,16 +36,24 @@ export async function lookSanggahan(act: Act, perkara: Perkara): Promise<Look> {
     subject_id: perkara_id,
     isi: {},
   })
-  if (individu_id !== null) await openIndividu(act, individu_id, PURPOSE, perkara_id)
-  const alsoSaid = others.flatMap(({ cerita }) =>
-    cerita?.trim() ? [[say('lihat_sanggahan.disampaikan_orang_lain'), cerita]] : [],
+  const fakta = individu_id === null ? null : await openIndividu(act, individu_id, PURPOSE, perkara_id)
+  // a visitor goes into the house; she needs the story only to find somebody whom the register lacks
+  const said =
+    fakta && act.actor.peran === 'petugas_lapangan'
+      ? [
+          [say('nama_fakta.alamat'), fakta.alamat ?? say('sebutan.tidak_disebut')],
+          [say('lihat_sanggahan.cerita'), say('lihat_sanggahan.cerita_tertutup')],
+        ]
+      : listStories(isi, others)
+  const answers = (await readSteps(act, sanggahan, perkara)).flatMap(({ tindakan, kata }) =>
+    tindakan === 'answerSanggahan' && kata ? [[say('lihat_sanggahan.jawaban'), kata]] : [],
   )
   return {
     title: isi.sasaran.nama_lengkap,
     sections: [
       {
         title: say('label.yang_disampaikan'),
-        rows: [...sayText(perkara, isi), ...alsoSaid, ...(await warnOfMany(act, perkara))],
+        rows: [...sayText(perkara, isi), ...said, ...answers, ...(await warnOfMany(act, perkara))],
       },
     ],
     ...(individu_id === null &&
@@ -53,7 +63,7 @@ export async function lookSanggahan(act: Act, perkara: Perkara): Promise<Look> {
   }
 }
 
-function sayText({ rinci, individu_id }: Perkara, { sasaran, cerita = '' }: Told): Cell[][] {
+function sayText({ rinci, individu_id }: Perkara, { sasaran }: Told): Cell[][] {
   const { alasan_sanggahan, jawab_sampai } = rinci as Sanggahan
   return [
     [say('label.sebab'), say(`sebab_sanggahan.${alasan_sanggahan}`)],
@@ -62,8 +72,16 @@ function sayText({ rinci, individu_id }: Perkara, { sasaran, cerita = '' }: Told
       say('lihat_sanggahan.dikenali_dalam_data'),
       individu_id === null ? say('sebutan.belum') : say('lihat_sanggahan.ya'),
     ],
-    [say('lihat_sanggahan.cerita'), cerita.trim() === '' ? say('lihat_sanggahan.tanpa_cerita') : cerita],
     ...(jawab_sampai === null ? [] : [[say('label.boleh_menjawab_sampai'), jawab_sampai]]),
+  ]
+}
+
+function listStories({ cerita = '' }: Told, others: readonly Told[]): Cell[][] {
+  return [
+    [say('lihat_sanggahan.cerita'), cerita.trim() === '' ? say('lihat_sanggahan.tanpa_cerita') : cerita],
+    ...others.flatMap((one) =>
+      one.cerita?.trim() ? [[say('lihat_sanggahan.disampaikan_orang_lain'), one.cerita]] : [],
+    ),
   ]
 }
 
