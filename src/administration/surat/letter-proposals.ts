@@ -1,7 +1,7 @@
 import { sayKabar } from '../../core/kabar/kabar.ts'
-import { lastOf } from '../../core/periode/wib.ts'
 import { wordsOfStatus } from '../../core/perkara/citizen/citizen-texts.ts'
 import { readPerkara } from '../../core/perkara/perkara-store.ts'
+import { findShownDue, readDue } from '../../core/perkara/read-due.ts'
 import { readSteps } from '../../core/perkara/read-steps.ts'
 import type { Kind } from '../../core/perkara/steps.ts'
 import { hasUsableNik } from '../../intake/rujukan/open-rujukan.ts'
@@ -49,9 +49,8 @@ async function findProgress(
   }
   const [perkara] = kode === 'usulan.layak' ? await readPerkara(act, usulan, [perkara_id]) : []
   if (!perkara) return null
-  const { status, tenggat } = perkara
-  const due = tenggat !== null && tenggat > act.now ? lastOf(tenggat) : null
-  return { step: 'eligible', status, due, hasNik: await hasUsableNik(act, individu_id) }
+  const { due } = readDue(act.now, findShownDue(act, perkara))
+  return { step: 'eligible', status: perkara.status, due, hasNik: await hasUsableNik(act, individu_id) }
 }
 
 /** The words with which an officer has sent the case back. */

@@ -45,7 +45,10 @@ export function writeSanggahan(bahasa: Bahasa, { kode }: Surat, stated: LetterSa
       ...NO_MESSAGE,
       hasil: words.selesai,
       kata: claim,
-      alasan: status === 'terbukti' ? upheld : words.tetap,
+      alasan:
+        status === 'terbukti'
+          ? upheld
+          : joinSentences(status.startsWith('tidak_') && words.takTerbukti, words.tetap),
     }
   }
   const until = kode === 'sanggahan.jawab' && sayAnswerTime(bahasa, stated, now)

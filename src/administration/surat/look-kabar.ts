@@ -13,6 +13,7 @@ import { findCarrying } from './letter-needs.ts'
 import { findPrinted, findSurat, MOST_LETTERS, readNotices, type Surat } from './surat.ts'
 import { isUndoable } from './undo-delivery.ts'
 import { NOTICES } from './waiting.ts'
+import { findReportedDead } from './write-unasked.ts'
 import { sayOpenly } from './write-messages.ts'
 
 /** Single notices as options, to tick after they were handed over. Somebody may have two of one day, so each has its first sentence. */
@@ -106,7 +107,9 @@ export function formatCetakan({ dicetak_pada, jumlah }: Cetakan): string {
 }
 
 /** Whom a letter is for. */
-export function formatAddressee({ first, isForFamily, guardian }: Letter): string {
+export function formatAddressee({ first, notices, isForFamily, guardian }: Letter): string {
+  const reported = findReportedDead(notices)
+  if (reported) return say('surat_atau_keluarga', { nama: formatName(reported) })
   const nama = guardian ? `${guardian.nama} (${formatName(first)})` : formatName(first)
   if (first.isDead) return say('surat_keluarga_mendiang', { nama })
   return isForFamily ? say('surat_keluarga', { nama }) : nama

@@ -9,7 +9,8 @@ import { DTKS } from '../../core/kepesertaan/program-bantuan.ts'
 import { findFindings, type Findings } from '../../benefits/program/public.ts'
 import { findLastDay } from '../../oversight/keberatan/contest-aid.ts'
 import { findRemedy } from '../../oversight/keberatan/grant-keberatan.ts'
-import { openWish } from '../../records/perubahan/details.ts'
+import { type OpenedWish, openWish } from '../../records/perubahan/details.ts'
+import { isFromButton } from '../../records/perubahan/from-button.ts'
 import type { Surat } from './surat.ts'
 import { findTold } from '../../core/kabar/find-told.ts'
 
@@ -25,6 +26,8 @@ export interface Outcome {
   alasan: string | null
   /** The officer's or the ministry's own words. */
   kata: string | null
+  /** The text of her "I did not get this", which names programme and period. */
+  reported: string | null
   criterion: Findings | null
   /** The last day for an appeal. Until the notice has arrived, it is the earliest that this day can be. */
   limit: { until: string; isRunning: boolean } | null
@@ -47,6 +50,7 @@ export async function readOutcomes(act: Act, notices: readonly Surat[]): Promise
     if (!perkara) continue
     const { family, own } = splitPrograms(perkara.program)
     const reason = await readReason(act, perkara, notice)
+    const report = await findAnsweredReport(act, perkara)
     found.set(notice.kabar_id, {
       jenis: perkara.jenis,
       status: perkara.status,
@@ -55,15 +59,19 @@ export async function readOutcomes(act: Act, notices: readonly Surat[]): Promise
       isPart: perkara.sebagian,
       limit: KABAR_RULES[notice.kode].kind === 'decision' ? await findTimeLimit(act, perkara) : null,
       ...reason,
-      kata: reason.kata ?? (await readAnswer(act, perkara)),
+      kata: reason.kata ?? report?.hasil ?? null,
+      reported: report && isFromButton(report) ? report.benar : null,
     })
   }
   return found
 }
 
 /** A report that a job has answered, as from a finding about a payment, has no words in its step. */
-async function readAnswer(act: Act, { perkara_id, jenis, status }: PerkaraRow): Promise<string | null> {
-  return jenis === 'perubahan' && status === 'dijawab' ? (await openWish(act, perkara_id)).hasil : null
+async function findAnsweredReport(
+  act: Act,
+  { perkara_id, jenis, status }: PerkaraRow,
+): Promise<OpenedWish | null> {
+  return jenis === 'perubahan' && status === 'dijawab' ? openWish(act, perkara_id) : null
 }
 
 async function findTimeLimit(act: Act, perkara: PerkaraRow): Promise<Outcome['limit']> {

@@ -145,8 +145,8 @@ async function propose(way: string, nama_lengkap: string): Promise<string> {
   if (way === 'desa')
     return findCase((await post('rina', 'desa/startUsulan', { kode_desa: DESA, nama_lengkap })).hasil.tiket)
   if (way !== 'pendamping') return (await askVisit(way, nama_lengkap, way === 'lain' ? STORY : {})).perkara_id
-  const companion = await createPendampingForTest(regency, `Pendamping ${nama_lengkap}`)
-  return (await dampingi(regency, regency.setara.berkas, companion, dampinganOf(nama_lengkap))).perkara_id
+  const pendamping = await createPendampingForTest(regency, `Pendamping ${nama_lengkap}`)
+  return (await dampingi(regency, regency.setara.berkas, pendamping, dampinganOf(nama_lengkap))).perkara_id
 }
 
 const ENDINGS = {
@@ -234,11 +234,11 @@ async function objectAndAsk(nama: string) {
   const take = (who: OfficerName, tindakan: string, more: object = {}) =>
     post(who, `perkara/${id}/${tindakan}`, more)
   await take('budi', 'screenSanggahan')
-  return { family, take }
+  return { id, family, take }
 }
 
 test('objected to, she reads what was said and until when she may answer, and the carrier gets her address', async () => {
-  const { take } = await objectAndAsk('Bu Tuduh')
+  const { id, take } = await objectAndAsk('Bu Tuduh')
   await take('budi', 'askAnswer')
   assert.match((await ask('budi', 'GET', '/petugas/kabar')).body, /Bu Tuduh[^]*Kp\. Pasir RT 3/)
   assert.deepEqual(await print('rina'), [])
@@ -248,12 +248,16 @@ test('objected to, she reads what was said and until when she may answer, and th
   assert.doesNotMatch(letter, /Darso|dua mobil|PIN baru/)
   const { press } = await openWith(letter)
   assert.equal((await press('answerSanggahan', { kata: 'Itu milik pabrik.' })).statusCode, 200)
+  assert.match(
+    (await ask('dewi', 'GET', `/petugas/kasus/${id}`)).body,
+    /Jawaban orangnya.{0,80}Itu milik pabrik/,
+  )
 })
 
 test('each ending of an objection is told with its result, but a discriminatory claim is not repeated', async () => {
   for (const [ke, said] of [
     ['terbukti', /kendaraan.*kabar itu benar.*boleh menjawab/],
-    ['tidak_terbukti', /kendaraan.*Tidak ada yang berubah/],
+    ['tidak_terbukti', /kendaraan.*tidak terbukti\. Tidak ada yang berubah/],
     ['tidak_cukup_bukti', /kendaraan.*Tidak ada yang berubah/],
     ['diskriminatif', /sudah selesai\. Tidak ada yang berubah/],
   ] as const) {

@@ -27,7 +27,7 @@ import {
   writeEnding,
   writeLocal,
 } from './write-messages.ts'
-import { isOwnDeath, sayProposed, writeUnasked } from './write-unasked.ts'
+import { findReportedDead, isOwnDeath, sayProposed, writeUnasked } from './write-unasked.ts'
 
 /** The data of one letter in one language, in kabar.typ. Only `judul`, `tempat` and `lipat` show when it is folded. */
 interface Written {
@@ -109,11 +109,12 @@ function writeIn(bahasa: Bahasa, letter: Letter, details: Details, wilayah: Wila
   const carrier = first.isOpen ? 'desa' : 'tim'
   // the office gives no new PIN for an objection
   const mayRenew = tickets !== null && !notices.every(({ kode }) => kode.startsWith('sanggahan.'))
-  const ask = notices.every(({ isDead }) => isDead)
-    ? words.tanyaKeluarga[carrier]
-    : fill(words.tanya[first.isOpen && details.isByOffice ? 'dinas' : carrier], {
-        pin: mayRenew ? 'ada' : 'tanpa',
-      })
+  const ask =
+    notices.every(({ isDead }) => isDead) && !notices.some((one) => one.isOpen && isOwnDeath(one))
+      ? words.tanyaKeluarga[carrier]
+      : fill(words.tanya[first.isOpen && details.isByOffice ? 'dinas' : carrier], {
+          pin: mayRenew ? 'ada' : 'tanpa',
+        })
   const proposed = sayProposed(bahasa, letter)
   return {
     bahasa,
@@ -137,8 +138,7 @@ function writeIn(bahasa: Bahasa, letter: Letter, details: Details, wilayah: Wila
 
 function writeTitle(bahasa: Bahasa, { first, notices, isForFamily, guardian }: Letter): string {
   const { suratKabar: words } = wordsIn(bahasa)
-  // she may be alive, so she may open it too; one in her own form may hold private notices, and stays hers alone
-  const reported = notices.find((one) => one.isOpen && one.antar === null && isOwnDeath(one))
+  const reported = findReportedDead(notices)
   if (reported) return fill(words.judulWafat, { nama: reported.nama_lengkap ?? '' })
   const anak = formatName(bahasa, first)
   const title = isForFamily ? words.judulKeluarga : guardian ? words.judulWali : words.judul

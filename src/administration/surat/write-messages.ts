@@ -160,7 +160,8 @@ function writeCaseResult(bahasa: Bahasa, kode: KodeKabar, outcome: Outcome, whol
   return {
     hasil: [about, result].filter(Boolean).join(': ') || null,
     jumlah: null,
-    kata: result && jenis === 'usulan' ? null : next,
+    kata:
+      result && jenis === 'usulan' ? null : joinSentences(outcome.reported && `“${outcome.reported}”`, next),
     alasan: reason,
     keberatan,
   }

@@ -23,13 +23,18 @@ export function writeUnasked(bahasa: Bahasa, notice: Surat, details: Details): M
   return {
     ...NO_MESSAGE,
     hasil: fill(isPending ? words.dikabarkan : words.duka, { nama: notice.nama_lengkap ?? '' }),
-    kata: joinSentences(isPending && words.belumDicatat, words.masihHidup),
+    kata: joinSentences(isPending && words.belumDicatat, words.berduka, words.masihHidup),
   }
 }
 
 /** It tells its person that they are said to have died. They or their family may open it. */
 export function isOwnDeath({ kode }: Surat): boolean {
   return kode === 'individu.dikabarkan_meninggal' || kode === 'individu.tercatat_meninggal'
+}
+
+/** She may be alive, so the letter is for her or her family. One in her own form may hold private notices, and stays hers alone. */
+export function findReportedDead(notices: readonly Surat[]): Surat | undefined {
+  return notices.find((one) => one.isOpen && one.antar === null && isOwnDeath(one))
 }
 
 /** The first sentence of a letter about a proposal that its reader did not make. */

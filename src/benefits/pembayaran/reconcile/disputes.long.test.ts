@@ -345,7 +345,10 @@ test('without the ministry, "I did not get this" reopens the round, is one task,
   const letters = readLetterTexts((await ask('budi', 'GET', '/petugas/kabar/surat.pdf')).rawPayload).join(
     '\n',
   )
-  assert.match(letters, /^Kabar untuk Ani .*Baca penjelasannya.*bantuannya sudah dibayar/m)
+  assert.match(
+    letters,
+    /^Kabar untuk Ani .*Sembako untuk November 2026.*Baca penjelasannya.*bantuannya sudah dibayar/m,
+  )
   assert.match(letters, /^Kabar untuk Bibah .*akan dibayar lagi/m)
   assert.deepEqual(await take('2026-11', 'susulan'), ['Bibah 2026-11 200000'])
   await testDb.setJam('2026-11-12T09:00:00+07:00')

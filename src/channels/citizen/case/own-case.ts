@@ -263,9 +263,6 @@ export function offersContestOf({ forms }: Pick<OwnCase, 'forms'>, program: stri
   return offered.enum?.includes(program) ?? false
 }
 
-/** Statuses before the regent signs the letter. */
-export const BEFORE_LETTER: readonly string[] = ['layak', 'menunggu_pengesahan']
-
 export const PIN = { pin: Type.String({ pattern: '^[0-9]{6}$' }) }
 export const WORDS = { isi: Kata }
 

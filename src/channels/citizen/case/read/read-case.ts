@@ -20,14 +20,14 @@ import type { Usulan } from '../../../../intake/usulan/public.ts'
 import type { Holder } from '../../../../administration/akses/ticket/holder.ts'
 import { ANSWER_ACTS, contestForm, formsOf, type OwnCase, type Related } from '../own-case.ts'
 import { hasSurat } from '../../../../administration/akses/ticket/own-surat.ts'
-import { readDue } from '../../../../core/perkara/read-due.ts'
+import { findShownDue, readDue } from '../../../../core/perkara/read-due.ts'
 import { readOpenings } from './read-openings.ts'
 import { readRecorded } from '../aid/read-recorded.ts'
 import { readRujukan } from './read-rujukan.ts'
 import { isAwaitingList } from '../../../../benefits/pbi/details.ts'
 import { findShown } from '../../../../benefits/pengesahan/public.ts'
 import { readMyAid } from '../aid/read-aid.ts'
-import { dueOf, readMissedDate } from './read-missed-dates.ts'
+import { readMissedDate } from './read-missed-dates.ts'
 import { isOnlyListed } from '../summary.ts'
 import { readUsulanPart } from './read-usulan-part.ts'
 import { DEATH_STEPS, standsSql, TAKE_BACK } from '../../../../core/perkara/undo/standing.ts'
@@ -79,7 +79,7 @@ export async function readOwnCase(act: Act, holder: Holder, acts: readonly CaseA
   const isPastContest = contestUntil !== null && contestUntil < dateOf(act.now)
   const options = listOptions(act, rujukan ? [...family, rujukan.perkara] : family, acts)
   const forms = formsOf(holder, audience, perkara, options, contestUntil !== null && !isPastContest)
-  const due = audience.hasDue && shown.hasDue ? dueOf(act, perkara) : null
+  const due = audience.hasDue && shown.hasDue ? findShownDue(act, perkara) : null
   const whole = nameListing({
     jenis,
     audience,

@@ -1,10 +1,10 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../../platform/audit/act.ts'
-import { closeOf, periodeTujuan } from '../../../../core/periode/periode.ts'
 import { lastOf } from '../../../../core/periode/wib.ts'
 import { pageOf } from '../../../../core/perkara/citizen/citizen-texts.ts'
 import type { Perkara } from '../../../../core/perkara/perkara-store.ts'
-import { BEFORE_LETTER, type MissedDate } from '../own-case.ts'
+import { findShownDue } from '../../../../core/perkara/read-due.ts'
+import type { MissedDate } from '../own-case.ts'
 
 /** What a proposal waits for in each status that has a date on its page. */
 const AWAITED: Readonly<Record<string, MissedDate['awaited']>> = {
@@ -48,23 +48,13 @@ export async function readMissedDate(
     // an absent ministry was given no date
     if (!awaited || (status === 'lolos' && act.luar.includes('kementerian'))) continue
     const next = rows[at + 1]
-    const until = dueOf({ now: waktu }, { status, periode, tenggat: next ? next.tenggat_sebelum : tenggat })
+    const until = findShownDue(
+      { now: waktu },
+      { status, periode, tenggat: next ? next.tenggat_sebelum : tenggat },
+    )
     // a month's decision may pass a proposal on to the next month before its date
     const isPutOff = awaited === 'putusan' && next?.ke === status && next.periode > periode
     if (until && (isPutOff || until <= (next?.waktu ?? act.now))) return { due: lastOf(until), awaited }
   }
   return null
-}
-
-/**
- * A case that waits for the regent's letter waits at most until the month's `pengesahan` window closes. Who became eligible
- * after that, for example by an appeal, comes into the next month's letter.
- */
-export function dueOf(
-  { now }: Pick<Act, 'now'>,
-  { status, periode, tenggat }: Pick<Perkara, 'status' | 'periode' | 'tenggat'>,
-): Date | null {
-  if (!BEFORE_LETTER.includes(status)) return tenggat
-  const next = periodeTujuan('pengesahan', now)
-  return closeOf('pengesahan', status === 'layak' && next > periode ? next : periode)
 }

@@ -2,13 +2,13 @@ import type { Act } from '../../../../platform/audit/act.ts'
 import { takesCases } from '../../../../platform/db/installation/layanan.ts'
 import { dateOf, endOfDate } from '../../../../core/periode/wib.ts'
 import { type Perkara, readPerkara } from '../../../../core/perkara/perkara-store.ts'
-import { readDue } from '../../../../core/perkara/read-due.ts'
+import { findShownDue, readDue } from '../../../../core/perkara/read-due.ts'
 import { readSteps } from '../../../../core/perkara/read-steps.ts'
 import { findKind, type Kind, stepsOn } from '../../../../core/perkara/steps.ts'
 import { findShown } from '../../../../benefits/pengesahan/public.ts'
 import type { Holder } from '../../../../administration/akses/ticket/holder.ts'
 import type { Party, Turn } from '../own-case.ts'
-import { dueOf, readMissedDate } from './read-missed-dates.ts'
+import { readMissedDate } from './read-missed-dates.ts'
 import { listOwnCases, type Tie, type TiedCase } from '../../../../administration/akses/ticket/tie.ts'
 
 const MOST_TURNS = 8
@@ -51,7 +51,8 @@ async function readTurn(
     steps.at(-1)?.tindakan.startsWith('answer') || (lastDay !== null && lastDay < dateOf(act.now))
   const party = ANSWERS.includes(status) && !isAnswered ? 'anda' : partyOf(act, kind, { ...perkara, status })
   const hasDue = audience.hasDue && shown.hasDue && status !== 'diteruskan'
-  const due = party === 'anda' && lastDay !== null ? endOfDate(lastDay) : hasDue ? dueOf(act, perkara) : null
+  const due =
+    party === 'anda' && lastDay !== null ? endOfDate(lastDay) : hasDue ? findShownDue(act, perkara) : null
   const title = await kind.citizen?.titleOf?.(act, perkara)
   const missed = hasDue ? await readMissedDate(act, perkara, (one) => audience.status(one, kind)) : null
   return { jenis, status, party, missed, ...(title && { title }), ...readDue(act.now, due) }
