@@ -26,7 +26,7 @@ import { Problem } from '../../platform/lib/problem.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { KOLOM_PERUBAHAN } from '../../records/perubahan/kolom.ts'
 import { requestPerubahan } from '../../records/perubahan/submit-perubahan.ts'
-import { declareUsulan } from '../../intake/usulan/public.ts'
+import { declareUsulan, writeForm } from '../../intake/usulan/public.ts'
 import { senderOf } from '../../intake/pertolongan/sender-actor.ts'
 
 // An officer turns a message into a case. It is filed as the sender's own, unchecked like any other by SMS, and only the
@@ -42,7 +42,8 @@ const WHO = {
   tanggal_lahir: Type.Optional(Tanggal),
 }
 const { tersegel } = PROTECTION_FIELDS
-const Usulan = Type.Object({ ...WHO, kata_warga: Kata, tersegel })
+const Pengusul = Type.Enum(['diri', 'keluarga', 'lain'])
+const Usulan = Type.Object({ ...WHO, pengusul: Type.Optional(Pengusul), kata_warga: Kata, tersegel })
 const Pengaduan = Type.Object({ jenis_pengaduan: Type.Enum([...JENIS_PENGADUAN]), kata_warga: Kata })
 const Perubahan = Type.Object({
   ...WHO,
@@ -53,7 +54,7 @@ const Perubahan = Type.Object({
 })
 
 export const FILING_ACTS: readonly OfficeAct[] = [
-  defineFiling('fileUsulan', Usulan.properties),
+  defineFiling('fileUsulan', { ...Usulan.properties, pengusul: Pengusul }),
   defineFiling('filePengaduan', Pengaduan.properties),
   defineFiling('filePerubahan', Perubahan.properties),
 ]
@@ -109,6 +110,7 @@ async function submit(act: Act, content: Content, filing: Filing): Promise<Ticke
   const {
     nama_lengkap,
     tanggal_lahir = null,
+    pengusul = 'diri',
     kata_warga,
     tersegel: cover = 'tidak',
   } = Value.Parse(Usulan, { ...filing.input })
@@ -129,6 +131,11 @@ async function submit(act: Act, content: Content, filing: Filing): Promise<Ticke
     return declareUsulan(act, {
       ...wish,
       ...person,
+      ...(pengusul !== 'diri' && { pengusul }),
+      // his number is not stored as hers, so the verifier finds it in the statement
+      ...(pengusul === 'lain' && {
+        isi: writeForm({ ...person, jenis_kelamin: null }, {}, { untuk: { untuk: pengusul } }),
+      }),
       jalur: 'langsung',
       kriteria: null,
       needs: needsOf(content),

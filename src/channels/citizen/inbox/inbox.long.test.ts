@@ -20,6 +20,7 @@ import { createPaid, openSiteWithSms, recordPhone } from '../../../../test/suppo
 import { saveSilence } from '../../../core/kabar/silence.ts'
 import { saveTarget } from '../../../core/kabar/sms-target.ts'
 import { sealIndividu } from '../../../core/penduduk/change-individu.ts'
+import { findFakta } from '../../../core/penduduk/open-individu.ts'
 import { READING_PAGE, REPLY_JOB } from '../../../intake/pertolongan/pertolongan.ts'
 import { watchPertolongan } from '../../../intake/pertolongan/watch-pertolongan.ts'
 import { createPublicParts } from '../../../main/assembly/citizen.ts'
@@ -322,7 +323,7 @@ test('"do not text, call me" is a request for a call, which a written reply does
 })
 
 for (const [tindakan, jenis, fields] of [
-  ['fileUsulan', 'usulan', { nama_lengkap: 'Sariyem' }],
+  ['fileUsulan', 'usulan', { nama_lengkap: 'Sariyem', pengusul: 'diri' }],
   ['filePengaduan', 'pengaduan', { jenis_pengaduan: 'potongan' }],
   [
     'filePerubahan',
@@ -346,6 +347,29 @@ for (const [tindakan, jenis, fields] of [
       1,
     )
   })
+
+test('a neighbour’s message becomes a proposal whose number and words only the verifier reads', async () => {
+  await send('Mohon diurus ya')
+  const sent = { kode_desa: DESA, nama_lengkap: 'Mbah Darmi', kata_warga: 'Jangan bilang dari Karso' }
+  assert.equal((await take('fileUsulan', sent)).statusCode, 422, 'the officer must say who wrote')
+  await take('fileUsulan', { ...sent, pengusul: 'lain' })
+  const [command = '', tiket] = /STATUS (\w+) \d{6}/.exec((await deliver()).join()) ?? assert.fail()
+  assert.match(await send(command), /^Sudah sampai di/)
+  const { rows } = await owner.query(
+    `select p.perkara_id, p.individu_id, t.pengusul, s.individu_id is not null as "hasSms" from tiket t
+     join perkara p using (perkara_id) left join sms_tujuan s using (individu_id) where t.tiket = $1`,
+    [tiket],
+  )
+  const { perkara_id, individu_id, pengusul, hasSms } = rows[0]
+  const { telepon } = await act(regency, 'budi', (own) => findFakta(own, individu_id))
+  assert.deepEqual([pengusul, hasSms, telepon], ['lain', false, null])
+  const readAs = async (who: string) => {
+    const { body } = await ask(who, 'GET', `/petugas/kasus/${perkara_id}`)
+    return ['Mbah Darmi', 'Karso', nomor.slice(2)].map((words) => body.includes(words))
+  }
+  assert.deepEqual(await readAs('budi'), [true, true, true])
+  for (const who of ['rina', 'asep']) assert.deepEqual(await readAs(who), [true, false, false], who)
+})
 
 async function readComplaint(receipt: string): Promise<string> {
   const { rows } = await owner.query('select perkara_id from tiket where tiket = $1', [
@@ -466,7 +490,12 @@ test('a sealed member is not shown beside her husband’s thread, nor named in h
 
 test('a proposal made of a message about violence is secret, though the officer did not ask for that', async () => {
   await send('saya dipukuli suami')
-  await take('fileUsulan', { kode_desa: DESA, nama_lengkap: 'Suketi', kata_warga: 'Mohon didata' })
+  await take('fileUsulan', {
+    kode_desa: DESA,
+    nama_lengkap: 'Suketi',
+    pengusul: 'diri',
+    kata_warga: 'Mohon didata',
+  })
   const { rows } = await owner.query(
     'select perkara_id, jalur from tiket join perkara using (perkara_id, kode_kabkota) where tiket = $1',
     [/STATUS (\w+)/.exec((await deliver()).join())?.[1]],
