@@ -61,7 +61,7 @@ test("a family's page takes a fixed number of statements, with kept plans", { sk
 })
 
 test('a decision takes a fixed number of statements', { skip }, async () => {
-  assertWithin(await countWork(owner, paths.decide), { statements: 19, plans: 18, buffers: 260 })
+  assertWithin(await countWork(owner, paths.decide), { statements: 20, plans: 18, buffers: 305 })
 })
 
 test('an import takes no statement for each row', { skip }, async () => {

@@ -268,7 +268,7 @@ test('a step that one member can’t take is taken for nobody, and the page name
   const [head, wife] = members as [Member, Member]
   for (const [tanggal, cara] of [
     ['2026-11-08', 'kunjungan'],
-    ['2026-11-09', 'telepon'],
+    ['2026-11-09', 'tetangga'],
   ]) {
     const tried = { peristiwa_id: crypto.randomUUID(), ke: 'diajukan', kunjungan: [{ tanggal, cara }] }
     await ask('asep', 'POST', `/api/v1/perkara/${head.perkara_id}/missVisit`, tried)
