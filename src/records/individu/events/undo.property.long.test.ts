@@ -160,7 +160,9 @@ test('a death that an earlier release stored is undone too, and a delivered noti
   await reportAlive(regency, husband)
   assert.equal(await familyOf(wife), 'Karto 1, Sumi 3, Tono 4')
   assert.equal((await faktaOf(wife)).status_kawin, 2)
-  const { rows } = await owner.query('select kode from kabar where individu_id = $1', [husband])
+  const { rows } = await owner.query(`select kode from kabar where individu_id = $1 and status <> 'batal'`, [
+    husband,
+  ])
   assert.deepEqual(rows, [{ kode: 'individu.masih_hidup' }])
 })
 
