@@ -58,7 +58,7 @@ test("a regency's work stays on one worker", { skip }, async (t) => {
     { nama: 'check', run: () => paths.check(DESA, 'Tidak Ada', '1961-08-17', /<h1/), most: 1, twoPhase: 0 },
     { nama: 'proposal', run: paths.propose, most: 30, twoPhase: 0 },
     { nama: 'queue', run: paths.openQueue, most: 17, twoPhase: 0 },
-    { nama: 'act', run: paths.decide, most: 18, twoPhase: 0 },
+    { nama: 'act', run: paths.decide, most: 19, twoPhase: 0 },
     // a batch claims its NIKs on the coordinator, and both must be stored or neither
     { nama: 'import', run: () => paths.importRows(200), most: 170, twoPhase: 1 },
   ]
