@@ -357,7 +357,8 @@ test('a neighbour’s message becomes a proposal whose number and words only the
   assert.match(await send(command), /^Sudah sampai di/)
   const { rows } = await owner.query(
     `select p.perkara_id, p.individu_id, t.pengusul, s.individu_id is not null as "hasSms" from tiket t
-     join perkara p using (perkara_id) left join sms_tujuan s using (individu_id) where t.tiket = $1`,
+     join perkara p using (perkara_id, kode_kabkota) left join sms_tujuan s using (individu_id, kode_kabkota)
+     where t.tiket = $1`,
     [tiket],
   )
   const { perkara_id, individu_id, pengusul, hasSms } = rows[0]
