@@ -364,12 +364,12 @@ test('a neighbour’s message becomes a proposal whose number and words only the
   const { perkara_id, individu_id, pengusul, hasSms } = rows[0]
   const { telepon } = await act(regency, 'budi', (own) => findFakta(own, individu_id))
   assert.deepEqual([pengusul, hasSms, telepon], ['lain', false, null])
-  const readAs = async (who: string) => {
+  const readAs = async (who: Parameters<typeof ask>[0]) => {
     const { body } = await ask(who, 'GET', `/petugas/kasus/${perkara_id}`)
     return ['Mbah Darmi', 'Karso', nomor.slice(2)].map((words) => body.includes(words))
   }
   assert.deepEqual(await readAs('budi'), [true, true, true])
-  for (const who of ['rina', 'asep']) assert.deepEqual(await readAs(who), [true, false, false], who)
+  for (const who of ['rina', 'asep'] as const) assert.deepEqual(await readAs(who), [true, false, false], who)
 })
 
 async function readComplaint(receipt: string): Promise<string> {
