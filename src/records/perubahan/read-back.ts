@@ -18,7 +18,7 @@ import {
 } from '../individu/public.ts'
 import type { KolomLaporan } from './kolom.ts'
 import { formatUpdated, hasAuditEntry, MERGE_ENTRIES } from './read-audited.ts'
-import { findRelatives, listEventsSince, readFamilyChange } from './read-family.ts'
+import { findPastAndPresentFamily, listEventsSince, readFamilyChange } from './read-family.ts'
 import { isPaidSql } from '../../core/kepesertaan/denied-reports.ts'
 
 type Reader = (act: Act, person: Person, since: Date) => Promise<string[]>
@@ -140,7 +140,7 @@ async function findChangedFacts(
 /** Somebody else in her family has other facts now. She learns no value: they are not hers. */
 async function readRelatives(act: Act, person: Person, since: Date): Promise<string[]> {
   const { records, kode_kabkota } = person
-  const others = (await findRelatives(act, person))
+  const others = (await findPastAndPresentFamily(act, person))
     .map((one) => one.individu_id)
     .filter((id) => !records.includes(id))
   for (const individu_id of others)
@@ -156,7 +156,7 @@ async function readRelatives(act: Act, person: Person, since: Date): Promise<str
 /** A class at school is no fact that a page names, and a visit records the dwelling. */
 async function readSchoolAndHunian(act: Act, person: Person, since: Date): Promise<string[]> {
   const { kode_kabkota } = person
-  const records = (await findRelatives(act, person)).map((one) => one.individu_id)
+  const records = (await findPastAndPresentFamily(act, person)).map((one) => one.individu_id)
   const events = await listEventsSince(act, { records, kode_kabkota }, since)
   const { rows } = await sql`select from hunian
     where keluarga_id = ${await findKeluarga(act, person)}::uuid and kode_kabkota = ${kode_kabkota}
@@ -167,7 +167,7 @@ async function readSchoolAndHunian(act: Act, person: Person, since: Date): Promi
 /** Aid and its rank are the family's, so an entry about any member counts. */
 function readAudited(kinds: readonly string[]): Reader {
   return async (act, person, since) => {
-    const relatives = (await findRelatives(act, person)).map((one) => one.individu_id)
+    const relatives = (await findPastAndPresentFamily(act, person)).map((one) => one.individu_id)
     const people = { records: [...person.records, ...relatives], kode_kabkota: person.kode_kabkota }
     return (await hasAuditEntry(act, people, kinds, since)) ? [formatUpdated()] : []
   }

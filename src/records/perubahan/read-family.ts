@@ -28,7 +28,7 @@ interface Relative {
 
 /** The members of today, if the family has changed since a moment. */
 export async function readFamilyChange(act: Act, person: Person, since: Date): Promise<string[]> {
-  const relatives = await findRelatives(act, person)
+  const relatives = await findPastAndPresentFamily(act, person)
   if (!(await hasFamilyChanged(act, person, relatives, since))) return []
   const keluarga_id = await findKeluarga(act, person)
   const members = await withSuccessors(
@@ -50,7 +50,7 @@ export async function readFamilyChange(act: Act, person: Person, since: Date): P
 }
 
 /** The person, and whoever is or was in one family with her. Nobody else who is sealed. */
-export async function findRelatives(act: Act, person: Person): Promise<Relative[]> {
+export async function findPastAndPresentFamily(act: Act, person: Person): Promise<Relative[]> {
   const { records, kode_kabkota } = person
   const { rows: families } = await sql<{ keluarga_id: string }>`
     select distinct keluarga_id from anggota_keluarga
