@@ -6,7 +6,7 @@ import { todayOf } from '../../core/periode/local-day.ts'
 import { defineOfficeAct, type OfficeAct } from '../../core/perkara/act.ts'
 import { Kata, KodeDesa, Tanggal, Uuid } from '../../core/perkara/fields.ts'
 import { PROTECTION_FIELDS } from '../../core/perkara/protection/protection-wish.ts'
-import type { Receipt } from '../../core/perkara/citizen/tiket.ts'
+import { PENGUSUL, type Receipt } from '../../core/perkara/citizen/tiket.ts'
 import { queueReply } from '../../intake/pertolongan/acts.ts'
 import { lookThread } from '../../intake/pertolongan/look-thread.ts'
 import {
@@ -42,7 +42,8 @@ const WHO = {
   tanggal_lahir: Type.Optional(Tanggal),
 }
 const { tersegel } = PROTECTION_FIELDS
-const Pengusul = Type.Enum(['diri', 'keluarga', 'lain'])
+const Pengusul = Type.Enum([...PENGUSUL])
+// a filing that waited during the upgrade has no `pengusul`
 const Usulan = Type.Object({ ...WHO, pengusul: Type.Optional(Pengusul), kata_warga: Kata, tersegel })
 const Pengaduan = Type.Object({ jenis_pengaduan: Type.Enum([...JENIS_PENGADUAN]), kata_warga: Kata })
 const Perubahan = Type.Object({

@@ -4,7 +4,7 @@ import { openedSubjectKey, openSubjectKeys } from '../../platform/keys/keys-stor
 import { requirePlain } from '../../core/penduduk/open-individu.ts'
 import { defineAct } from '../../core/perkara/act.ts'
 import { KodeDesa, Uuid, CitizenText, Catatan } from '../../core/perkara/fields.ts'
-import { handTiket, TiketAndPin } from '../../core/perkara/citizen/tiket.ts'
+import { handTiket, PENGUSUL, TiketAndPin } from '../../core/perkara/citizen/tiket.ts'
 import { usulan } from './steps.ts'
 import { findTargetMonth } from './target-month.ts'
 
@@ -24,7 +24,7 @@ export const submitUsulan = defineAct(usulan, 'submitUsulan', {
     jenis_usulan: Type.Enum(['masuk_dtks', 'bansos']),
     sumber_usulan: Type.Enum(['musdes', 'warga', 'pendamping', 'dinsos', 'kemensos']),
     program: Type.Optional(Type.Union([Type.String({ maxLength: 40 }), Type.Null()])),
-    pengusul: Type.Optional(Type.Enum(['diri', 'keluarga', 'lain'])),
+    pengusul: Type.Optional(Type.Enum([...PENGUSUL])),
     impor_id: Type.Optional(Uuid),
     baris: Type.Optional(Type.Integer()),
     pesan: Type.Optional(CitizenText(Catatan)),

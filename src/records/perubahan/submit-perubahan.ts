@@ -10,7 +10,7 @@ import { findFakta } from '../../core/penduduk/open-individu.ts'
 import { dateOf, periodeOf } from '../../core/periode/wib.ts'
 import { defineAct, defineOfficeAct } from '../../core/perkara/act.ts'
 import { Catatan, KodeDesa, Tanggal, Uuid, CitizenText } from '../../core/perkara/fields.ts'
-import { handTiket, type Receipt, TiketAndPin } from '../../core/perkara/citizen/tiket.ts'
+import { handTiket, PENGUSUL, type Receipt, TiketAndPin } from '../../core/perkara/citizen/tiket.ts'
 import { BRANCHES, branchOf } from './branch.ts'
 import { MATTER, type Matter, sealWish } from './details.ts'
 import { isFakta, KOLOM_PERUBAHAN, type KolomPerubahan, readNilai } from './kolom.ts'
@@ -42,7 +42,7 @@ const FIELDS = {
   kode_desa: KodeDesa,
   nama_lengkap: Type.String({ minLength: 1, maxLength: 200 }),
   tanggal_lahir: Type.Union([Tanggal, Type.Null()]),
-  pengusul: Type.Optional(Type.Enum(['diri', 'keluarga', 'lain'])),
+  pengusul: Type.Optional(Type.Enum([...PENGUSUL])),
   ...WISH,
   rincian: Type.Optional(MATTER),
 }

@@ -4,7 +4,7 @@ import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { defineAct } from '../../../core/perkara/act.ts'
 import { recordCatatan } from '../../../core/perkara/catatan.ts'
 import { Kata, KodeDesa, Uuid } from '../../../core/perkara/fields.ts'
-import { handTiket, type Pengusul, type Receipt } from '../../../core/perkara/citizen/tiket.ts'
+import { handTiket, PENGUSUL, type Pengusul, type Receipt } from '../../../core/perkara/citizen/tiket.ts'
 import { periodeOf } from '../../../core/periode/wib.ts'
 import { referUsulan } from '../../../intake/rujukan/open-rujukan.ts'
 import { type Described, enterIndividu } from '../../../intake/usulan/public.ts'
@@ -26,7 +26,7 @@ export const requestReaktivasi = defineAct(pbi, 'requestReaktivasi', {
     individu_id: Uuid,
     kode_desa: KodeDesa,
     keperluan_reaktivasi: Keperluan,
-    pengusul: Type.Enum(['diri', 'keluarga', 'lain']),
+    pengusul: Type.Enum([...PENGUSUL]),
     bukti: Kata,
   },
   hands: Hands,

@@ -18,7 +18,8 @@ import { NEIGHBOURS } from '../../../platform/db/protection.ts'
 /** The holder's relation to the case. */
 export type HolderKind = 'pembuat' | 'subjek' | 'pendamping'
 /** Whom the proposer proposes: themselves, a member of their own family, or somebody else. */
-export type Pengusul = 'diri' | 'keluarga' | 'lain'
+export const PENGUSUL = ['diri', 'keluarga', 'lain'] as const
+export type Pengusul = (typeof PENGUSUL)[number]
 
 /** How a PIN reached its holder: from the social office or their own form, by a telephone, or through the village's hands. */
 export type Route = 'langsung' | 'telepon' | 'desa'
