@@ -16,7 +16,7 @@ import { PRINTERS } from './waiting.ts'
 import { findStatedByTeam } from './find-stated.ts'
 import { findPins } from './letter-keys.ts'
 import { type LetterSanggahan, readLetterSanggahan } from './letter-sanggahan.ts'
-import { type ProposalProgress, readProposalProgress } from './letter-proposals.ts'
+import { type UsulanProgress, readUsulanProgress } from './letter-proposals.ts'
 
 /** What a letter says besides the texts of its notices. */
 export interface Details {
@@ -30,7 +30,7 @@ export interface Details {
   /** By notice. */
   outcomes: ReadonlyMap<string, Outcome>
   sanggahan: ReadonlyMap<string, LetterSanggahan>
-  progress: ReadonlyMap<string, ProposalProgress>
+  progress: ReadonlyMap<string, UsulanProgress>
   changes: ReadonlyMap<string, readonly StatedChange[]>
   deaths: ReadonlyMap<string, string>
   newDays: ReadonlyMap<string, readonly PayDay[]>
@@ -81,7 +81,7 @@ export async function readDetails(act: Act, letters: readonly Letter[]): Promise
     statedByTeam: new Set(byTeam.map(({ kabar_id }) => kabar_id)),
     outcomes: await readOutcomes(act, [...stated, ...byTeam]),
     sanggahan: await readLetterSanggahan(act, byTeam),
-    progress: await readProposalProgress(act, notices),
+    progress: await readUsulanProgress(act, notices),
     changes: await readChanges(act, letters, isByOffice),
     deaths: await readDeaths(act, notices),
     newDays: await readNewDays(act, notices, isByOffice),

@@ -14,7 +14,7 @@ import type { Surat } from './surat.ts'
 import { dropPinAdvice, joinSentences, type Message, NO_MESSAGE } from './write-messages.ts'
 
 /** Where an open proposal stands when its letter is printed. Its reader may never see its page. */
-export type ProposalProgress = Eligible | { step: 'asked'; kata: string } | { step: 'visit'; tanggal: string }
+export type UsulanProgress = Eligible | { step: 'asked'; kata: string } | { step: 'visit'; tanggal: string }
 
 interface Eligible {
   step: 'eligible'
@@ -25,11 +25,11 @@ interface Eligible {
 }
 
 /** By notice. */
-export async function readProposalProgress(
+export async function readUsulanProgress(
   act: Act,
   notices: readonly Surat[],
-): Promise<Map<string, ProposalProgress>> {
-  const found = new Map<string, ProposalProgress>()
+): Promise<Map<string, UsulanProgress>> {
+  const found = new Map<string, UsulanProgress>()
   for (const notice of notices) {
     const { kabar_id, perkara_id, isOpen, isDead } = notice
     const progress = perkara_id !== null && isOpen && !isDead && (await findProgress(act, notice, perkara_id))
@@ -42,7 +42,7 @@ async function findProgress(
   act: Act,
   { kode, individu_id, isFromOutsider }: Surat,
   perkara_id: string,
-): Promise<ProposalProgress | null> {
+): Promise<UsulanProgress | null> {
   // these words speak to whoever made the proposal, and may name him
   if (kode === 'usulan.perlu_dilengkapi') return isFromOutsider ? null : findRequest(act, usulan, perkara_id)
   if (kode === 'rujukan.kurang') return findRequest(act, rujukan, perkara_id)
@@ -57,7 +57,7 @@ async function findProgress(
 }
 
 /** The words with which an officer has sent the case back. */
-async function findRequest(act: Act, kind: Kind, perkara_id: string): Promise<ProposalProgress | null> {
+async function findRequest(act: Act, kind: Kind, perkara_id: string): Promise<UsulanProgress | null> {
   const [perkara] = await readPerkara(act, kind, [perkara_id])
   const steps = perkara ? await readSteps(act, kind, perkara) : []
   const kata = steps
@@ -67,7 +67,7 @@ async function findRequest(act: Act, kind: Kind, perkara_id: string): Promise<Pr
   return kata ? { step: 'asked', kata } : null
 }
 
-export function writeProposalProgress(bahasa: Bahasa, { kode }: Surat, progress: ProposalProgress): Message {
+export function writeUsulanProgress(bahasa: Bahasa, { kode }: Surat, progress: UsulanProgress): Message {
   const { suratKabar: words } = wordsIn(bahasa)
   switch (progress.step) {
     case 'visit':

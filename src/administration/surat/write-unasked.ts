@@ -3,7 +3,7 @@ import { type Bahasa, fill, wordsIn } from '../../platform/lib/words/words.ts'
 import type { Letter } from './arrange-letters.ts'
 import type { Details } from './letter-details.ts'
 import { writeSanggahan } from './letter-sanggahan.ts'
-import { writeProposalProgress } from './letter-proposals.ts'
+import { writeUsulanProgress } from './letter-proposals.ts'
 import type { Surat } from './surat.ts'
 import { joinSentences, type Message, NO_MESSAGE } from './write-messages.ts'
 
@@ -15,7 +15,7 @@ export function writeUnasked(bahasa: Bahasa, notice: Surat, details: Details): M
   const { kabar_id, kode, isOpen } = notice
   const [stated, progress] = [details.sanggahan.get(kabar_id), details.progress.get(kabar_id)]
   if (stated) return writeSanggahan(bahasa, notice, stated, details.now)
-  if (progress) return writeProposalProgress(bahasa, notice, progress)
+  if (progress) return writeUsulanProgress(bahasa, notice, progress)
   if (kode.startsWith('aduan.') && details.statedByTeam.has(kabar_id))
     return { ...NO_MESSAGE, hasil: sayKabar(bahasa, kode) }
   if (!isOpen || !isOwnDeath(notice)) return null
