@@ -17,6 +17,7 @@ import { dirname, join, resolve as resolvePath, sep } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { findPostgres, OLDEST, readDataVersion } from '../src/platform/db/embedded/find-postgres.mjs'
 import { adviseInstall } from '../src/platform/db/embedded/install-advice.mjs'
+import { userDataFolder } from '../src/main/settings/remembered-register.mjs'
 import { findBahasa } from '../src/main/settings/terminal-language.mjs'
 
 const WORDS = `../src/platform/lib/words/${findBahasa(process.env)}.json`
@@ -145,7 +146,7 @@ export function leaveReadOnlyFolder() {
     accessSync('.', constants.W_OK)
     return false
   } catch {
-    process.env.SETARA_DATA = join(process.env.XDG_DATA_HOME ?? join(homedir(), '.local', 'share'), 'setara')
+    process.env.SETARA_DATA = userDataFolder(process.env)
     return true
   }
 }

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { asTypedHere, quotePath } from '../settings/own-command.mjs'
+import { chooseRemembered } from '../settings/remembered-register.mjs'
 
 /** Docker and Podman put one of these into each container, also into those that have nothing to do with deploy/. */
 const CONTAINER_SIGNS = ['/.dockerenv', '/run/.containerenv']
@@ -19,6 +20,7 @@ export function writeCommand(command: string, home: string): string {
   // systemd sets STATE_DIRECTORY for the service, whose register belongs to a user of its own
   const sudo =
     process.env['SUDO_USER'] !== undefined || process.env['STATE_DIRECTORY'] === home ? 'sudo ' : ''
-  const place = home === resolve('.setara') ? '' : `SETARA_DATA=${quotePath(home)} `
+  const usual = chooseRemembered([command], { ...process.env, SETARA_DATA: '' }) ?? resolve('.setara')
+  const place = home === usual ? '' : `SETARA_DATA=${quotePath(home)} `
   return asTypedHere(`${sudo}${place}npm run setara -- ${command}`)
 }
