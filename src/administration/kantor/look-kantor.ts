@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
+import { lacksCopy } from '../../platform/cadangan/off-machine.ts'
 import { addDays } from '../../platform/lib/date.ts'
 import { say } from '../../platform/lib/language.ts'
 import type { Cell, Look, Section } from '../../core/perkara/look.ts'
@@ -77,6 +78,7 @@ export async function findTodos(act: Act): Promise<Todo[]> {
     [lockedOut > 0, 'belum_masuk', lockedOut, '/petugas/petugas'],
     [ending > 0, 'berakhir', ending, '/petugas/petugas'],
     [await isBackupLate(act), 'cadangan', 0, `${KANTOR}#cadangan`],
+    [await lacksCopy(act), 'salinan', 0, `${KANTOR}#cadangan`],
     [failed.length > 0, 'kerja', failed.length, `${KANTOR}#kerja`],
   ]
   return todos

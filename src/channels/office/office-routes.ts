@@ -10,6 +10,7 @@ import { addListActPages } from './bnba/act/act-routes.tsx'
 import { addMatchPages } from './bnba/match/match-routes.tsx'
 import { addCasePage } from './case/case-routes.tsx'
 import { addExportPages } from './lists/export-routes.tsx'
+import { addBackupDownload } from './cadangan/download-routes.ts'
 import { addGate } from './forms/expired.tsx'
 import { addFamilyPage } from './individu/family-routes.tsx'
 import { addPersonPage } from './individu/person-routes.tsx'
@@ -50,6 +51,7 @@ export function officeRoutes(deps: OfficeDeps): (app: FastifyInstance) => void {
       addFotoRoutes(scope, deps)
       addDokumenRoutes(scope, deps)
       addExportPages(scope, deps)
+      addBackupDownload(scope, deps)
       addActPages(scope, deps)
       addTeamPage(scope, deps)
       addPartPages(scope, deps)

@@ -5,14 +5,13 @@ import { Problem } from '../../platform/lib/problem.ts'
 import { eraseUnrecorded, openWithheld } from '../../records/individu/public.ts'
 import { formatErasedFiles } from '../../core/table/erase/erased-files.ts'
 import type { Spelling } from '../../core/table/erase/marks.ts'
-import { runByDecree } from './run-by-decree.ts'
+import { eraseByDecree, runByDecree } from './run-by-decree.ts'
 import type { CommandInput } from './command.ts'
 
 /** Erases somebody who stands only in files. It reads who from its input: an argument would stay in the shell's history. */
 export async function runErase(input: CommandInput): Promise<void> {
   const said = await readPerson()
-  const done = await runByDecree(input, (act) => eraseUnrecorded(act, said))
-  for (const line of formatErasedFiles(done)) console.log(line)
+  await eraseByDecree(input, async (act) => formatErasedFiles(await eraseUnrecorded(act, said)))
 }
 
 /** Writes a withheld scan to a new file. */

@@ -3,7 +3,7 @@ import { LaunchProblem } from '../../platform/db/launch-problem.ts'
 import { Uuid } from '../../core/perkara/fields.ts'
 import { eraseIndividu, formatErased } from '../../records/individu/public.ts'
 import type { CommandInput } from './command.ts'
-import { runByDecree } from './run-by-decree.ts'
+import { eraseByDecree } from './run-by-decree.ts'
 
 /** Erases a person. It takes the id from the address of the person's page: a NIK would stay in the shell's history. */
 export async function run(input: CommandInput): Promise<void> {
@@ -13,6 +13,5 @@ export async function run(input: CommandInput): Promise<void> {
       'Itu bukan nomor halaman orang. NIK tidak dipakai di sini, karena akan tertinggal di riwayat perintah.',
       'Buka halaman orangnya, dan salin 36 tanda sesudah /petugas/individu/ di alamatnya. Belum ada yang dihapus.',
     )
-  const erased = await runByDecree(input, (act) => eraseIndividu(act, individu_id))
-  console.log(formatErased(erased).join('\n'))
+  await eraseByDecree(input, async (act) => formatErased(await eraseIndividu(act, individu_id)))
 }

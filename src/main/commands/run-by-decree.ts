@@ -1,4 +1,7 @@
 import { type Act, runAct } from '../../platform/audit/act.ts'
+import { findLastDownload } from '../../platform/cadangan/off-machine.ts'
+import { say } from '../../platform/lib/language.ts'
+import { formatDay } from '../../core/periode/clock.ts'
 import { openSetara } from '../assembly/setara.ts'
 import type { CommandInput } from './command.ts'
 
@@ -21,4 +24,19 @@ export async function runByDecree<T>(
   } finally {
     await setara.close()
   }
+}
+
+/** The same for an erasure. It prints the lines that `erase` returns, and what a village's downloads still hold. */
+export async function eraseByDecree(
+  input: CommandInput,
+  erase: (act: Act) => Promise<string[]>,
+): Promise<void> {
+  const lines = await runByDecree(input, async (act) => {
+    const hasDownload = (await findLastDownload(act)) !== null
+    return [
+      ...(await erase(act)),
+      ...(hasDownload ? [say('cadangan.unduh.dihapus', { hari: formatDay(act.now) })] : []),
+    ]
+  })
+  console.log(lines.join('\n'))
 }

@@ -27,6 +27,7 @@ import { createImporDeps } from '../assembly/impor-deps.ts'
 import { sistemOf } from '../assembly/job-list.ts'
 import { openModelIndividu } from '../../records/linkage/model-individu.ts'
 import { createOfficeDeps } from '../assembly/office.ts'
+import { makeBackupDownload } from '../assembly/make-download.ts'
 import { readRoots } from '../assembly/read-roots.ts'
 import type { Setara } from '../assembly/setara.ts'
 import { demoDoorRoutes, type DemoState } from '../demo/demo-door.ts'
@@ -172,6 +173,7 @@ function featureRoutes(
   const acts = { db, keystore, berkas, roots: readRoots(setara), registry, asal }
   const office = createOfficeDeps(acts, wilayah, { practice, latihan: config.latihan })
   office.lookMachine = () => lookStatus(setara)
+  if (setara.kode_desa) office.makeBackup = () => makeBackupDownload(setara)
   const limit = sharedCounts.createLimit('mitra', { most: COST_A_MINUTE, window_ms: 60_000 })
   const deps = {
     ...publik,

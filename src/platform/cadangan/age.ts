@@ -17,7 +17,7 @@ import { cutChunks } from './cut-chunks.ts'
  * Files encrypted to a public key, in the format of age (age-encryption.org/v1, X25519). The program `age` opens them
  * too, so a backup can be read without Setara.
  */
-const VERSION = 'age-encryption.org/v1'
+export const AGE_VERSION = 'age-encryption.org/v1'
 const FILE_KEY = 16
 const NONCE = 16
 const TAG = 16
@@ -58,7 +58,7 @@ export function createHeader(recipient: KeyObject): { head: Buffer; fileKey: Fil
   const { privateKey } = generateKeyPairSync('x25519')
   const share = publicBytes(privateKey)
   const wrapped = crypt(wrapKey(privateKey, recipient, share, recipient), Buffer.alloc(12), secret)
-  const text = `${VERSION}\n-> X25519 ${base64(share)}\n${base64(wrapped)}\n---`
+  const text = `${AGE_VERSION}\n-> X25519 ${base64(share)}\n${base64(wrapped)}\n---`
   const nonce = randomBytes(NONCE)
   const head = Buffer.concat([Buffer.from(`${text} ${base64(macOf(secret, text))}\n`), nonce])
   return { head, fileKey: { key: derive(secret, nonce, 'payload'), start: head.length } }
@@ -111,7 +111,7 @@ export async function* decryptChunks(
 /** The key that only the owner of the recipient's private key and the maker of `share` can compute. */
 function wrapKey(own: KeyObject, other: KeyObject, share: Buffer, recipient: KeyObject): Buffer {
   const shared = diffieHellman({ privateKey: own, publicKey: other })
-  return derive(shared, Buffer.concat([share, publicBytes(recipient)]), `${VERSION}/X25519`)
+  return derive(shared, Buffer.concat([share, publicBytes(recipient)]), `${AGE_VERSION}/X25519`)
 }
 
 function derive(secret: Buffer, salt: Buffer, info: string): Buffer {

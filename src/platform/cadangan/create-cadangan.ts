@@ -25,6 +25,8 @@ export interface Register {
   keyDir: string
   /** The file with its settings, if it has one. */
   settings?: string
+  /** Lines that the file will get once this backup has been copied: the destinations of the copy. */
+  comingSettings?: string
   /** The folder with the programmes that its office wrote. */
   program: string
 }
@@ -130,12 +132,13 @@ async function* whileRoom(entries: AsyncIterable<Entry>, dir: string, home: stri
 }
 
 async function* keyEntries(
-  { keyDir, settings = '' }: Register,
+  { keyDir, settings = '', comingSettings = '' }: Register,
   about: Keterangan,
   dumps: readonly Dump[],
 ): AsyncGenerator<Entry> {
   yield packKeterangan(about)
-  if (existsSync(settings)) yield { nama: SETTINGS_FILE, isi: readFileSync(settings) }
+  const stored = existsSync(settings) ? readFileSync(settings, 'utf8') : ''
+  yield { nama: SETTINGS_FILE, isi: Buffer.from(`${stored}\n${comingSettings}`) }
   yield { nama: KEY_FILE, isi: readFileSync(join(keyDir, 'induk')) }
   yield* mergeDumps(dumps.map(dumpEntries))
 }

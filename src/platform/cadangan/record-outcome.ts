@@ -7,8 +7,8 @@ import { HOUR_MS } from '../lib/duration.ts'
 /** One missed night is no reason to worry. */
 export const BACKUP_LATE_MS = 50 * HOUR_MS
 
-/** A backup was made, copied off the machine, restored as a trial, or restored in earnest. */
-export type Jenis = 'dibuat' | 'disalin' | 'dicoba' | 'dipulihkan'
+/** A backup was made, copied off the machine, downloaded, restored as a trial, or restored in earnest. */
+export type Jenis = 'dibuat' | 'disalin' | 'diunduh' | 'dicoba' | 'dipulihkan'
 
 interface Outcome {
   jenis: Jenis

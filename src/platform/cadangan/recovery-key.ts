@@ -20,6 +20,12 @@ export function createRecoveryKey(): RecoveryKey {
   return { rahasia: toBech32(PRIVATE, secret).toUpperCase(), publik: publicHalf(privateKey) }
 }
 
+/** The private half as it is written on paper: its name, then groups of six letters. */
+export function groupRecoveryKey({ rahasia }: RecoveryKey): string[] {
+  const [, name = '', letters = ''] = /^(.*-1)(.*)$/.exec(rahasia) ?? []
+  return [name, ...(letters.match(/.{1,6}/g) ?? [])]
+}
+
 /** The public half, as text. */
 export function publicHalf(identity: KeyObject): string {
   return toBech32(PUBLIC, publicBytes(identity))

@@ -36,6 +36,15 @@ export function writeRecipient(home: string, publik: string): void {
   writeFileSync(recipientFile(home), `${publik}\n`, { mode: 0o644, flush: true })
 }
 
+export function getRecipient(home: string): KeyObject {
+  const recipient = hasRecipient(home) && readRecipient(readFileSync(recipientFile(home), 'utf8'))
+  if (recipient) return recipient
+  throw new LaunchProblem(
+    `Berkas ${recipientFile(home)} rusak atau hilang.`,
+    'Buat kunci pemulihan baru: npm run setara -- cadangkan --kunci-baru',
+  )
+}
+
 interface Made extends Cadangan {
   satu_disk: boolean
 }
@@ -47,12 +56,7 @@ interface Made extends Cadangan {
 export function runCadangan(plan: BackupPlan): Promise<Made> {
   return runRecorded(plan, async () => {
     requireApart(plan.folders)
-    const recipient = readRecipient(readFileSync(recipientFile(plan.home), 'utf8'))
-    if (!recipient)
-      throw new LaunchProblem(
-        `Berkas ${recipientFile(plan.home)} rusak.`,
-        'Buat kunci pemulihan baru: npm run setara -- cadangkan --kunci-baru',
-      )
+    const recipient = getRecipient(plan.home)
     for (const dir of Object.values(plan.folders)) deleteDrafts(dir)
     const made = await createWithRoom(plan, recipient)
     return { ...made, satu_disk: await finish(plan, made) }

@@ -28,13 +28,22 @@ export async function writeSealed(
   recipient: KeyObject,
   entries: AsyncIterable<Entry>,
 ): Promise<FileKey> {
+  const { bytes, fileKey } = sealEntries(recipient, entries)
+  await pipeline(bytes, createWriteStream(path, { flags: 'wx', mode: 0o600, flush: true }))
+  return fileKey
+}
+
+/** The bytes of such a file. */
+export function sealEntries(
+  recipient: KeyObject,
+  entries: AsyncIterable<Entry>,
+): { bytes: AsyncGenerator<Buffer>; fileKey: FileKey } {
   const { head, fileKey } = createHeader(recipient)
-  async function* bytes() {
+  async function* bytes(): AsyncGenerator<Buffer> {
     yield head
     yield* encryptChunks(fileKey, packEntries(entries))
   }
-  await pipeline(bytes, createWriteStream(path, { flags: 'wx', mode: 0o600, flush: true }))
-  return fileKey
+  return { bytes: bytes(), fileKey }
 }
 
 /** Null when the file can't be opened with this private key. */
@@ -48,8 +57,8 @@ export async function openSealed(path: string, identity: KeyObject): Promise<Fil
   }
 }
 
-/** The entries of a file. Throws when a byte was changed or the end is missing. */
-export async function* readSealed(path: string, fileKey: FileKey): AsyncGenerator<Entry> {
+/** The entries of a file. Throws when a byte was changed or the end is missing, and calls the file `name`. */
+export async function* readSealed(path: string, fileKey: FileKey, name = path): AsyncGenerator<Entry> {
   const entries = unpackEntries(decryptChunks(fileKey, createReadStream(path, { start: fileKey.start })))
   try {
     yield* entries
@@ -57,7 +66,7 @@ export async function* readSealed(path: string, fileKey: FileKey): AsyncGenerato
     // What the disk refuses has a message of its own.
     if (error instanceof Error && 'syscall' in error) throw error
     throw new LaunchProblem(
-      `Berkas cadangan ${path} tidak utuh: terpotong saat disalin, atau rusak.`,
+      `Berkas cadangan ${name} tidak utuh: terpotong saat disalin, atau rusak.`,
       'Bandingkan ukurannya dengan aslinya dan salin lagi, atau pakai cadangan hari sebelumnya. Tidak ada data yang diubah.',
       error,
     )

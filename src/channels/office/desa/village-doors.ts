@@ -29,7 +29,7 @@ const DOORS: readonly Door[] = [
   [/^\/(beda|perbaiki|telaah|pasangan)(\/|$)/, { operator: CLERK }],
   [/^\/kabar(\/|$)/, { operator: [...OPERATOR, ...CLERK] }],
   [/^\/impor\/:impor_id$/, { operator: ADMIN, head: ADMIN }],
-  [/^\/(impor|desil|kerja)(\/|$)/, { operator: ADMIN }],
+  [/^\/(impor|desil|kerja|cadangan)(\/|$)/, { operator: ADMIN }],
   [/^\/(catatan_bantuan|dokumen)(\/|$)/, { head: HEAD }],
 ]
 

@@ -8,6 +8,7 @@ import { villagePostOf } from '../../../core/petugas/village-preset.ts'
 import { listInbox } from '../../../administration/tugas/inbox.ts'
 import type { OfficeFrame } from '../frame/frame-store.ts'
 import type { OfficeDeps } from '../frame/office.ts'
+import { BackupCard, readBackupState } from '../cadangan/backup-card.tsx'
 import { MachineCard } from '../home/machine-card.tsx'
 import { dropSharedWork, type RoleWork } from '../inbox/other-roles.ts'
 import { type InboxRow, readInboxRows } from '../inbox/read-rows.ts'
@@ -31,6 +32,7 @@ export async function showVillageHome(
   const roles = [{ peran: act.actor.peran, tasks, rows }, ...dropSharedWork(frame.matters, others)]
   const more = roles.some((one) => one.tasks.length > one.rows.length)
   const steps = await readVillageSteps(act, (await findOwnVillageIn(act.tx)) ?? '')
+  const backup = isOperator ? await readBackupState(act) : null
   const body = (
     <>
       <div class="row">
@@ -42,6 +44,7 @@ export async function showVillageHome(
         isFaults
         href={`/petugas/panduan/${VILLAGE_GUIDE}`}
       />
+      {backup && backup.reasons.length > 0 && <BackupCard {...backup} />}
       <section class="card">
         <h2>{say('kotak_tugas')}</h2>
         {roles.every((one) => one.tasks.length === 0) && <p>{say('register_desa.tanpa_tugas')}</p>}
@@ -55,6 +58,7 @@ export async function showVillageHome(
       {steps.map((step, n) => (
         <Step {...step} number={n + 1} hasButton={isOperator} />
       ))}
+      {backup?.reasons.length === 0 && <BackupCard {...backup} />}
     </>
   )
   return { title: say('menu.beranda'), body }

@@ -1,3 +1,4 @@
+import type { Readable } from 'node:stream'
 import type { Actor } from '../../../platform/db/transaction.ts'
 import type { LookCase, LookLines, Tone } from '../../../core/perkara/look.ts'
 import type { OpenModel } from '../../../records/linkage/score-online.ts'
@@ -22,6 +23,15 @@ export interface OfficeDeps extends PageDeps<OfficeFrame> {
   /** Only in a practice register: the exercise that this officer is doing. */
   findCoach?: (actor: Actor) => Promise<Coach | null>
   lookMachine?: () => Promise<MachineLine[]>
+  /** Only in a village's register. */
+  makeBackup?: () => Promise<BackupDownload>
+}
+
+/** A new backup as one sealed file. */
+export interface BackupDownload {
+  body: Readable
+  /** Call it once the last byte has left. */
+  recordSent(): Promise<void>
 }
 
 /** A check of backups, disks, jobs or an outside service, as `setara status` tells it. */

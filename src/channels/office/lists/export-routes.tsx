@@ -30,17 +30,26 @@ type Handler = (request: FastifyRequest, reply: FastifyReply) => Promise<Fastify
  * GET /petugas/impor/:impor_id/tanda/:nama: the same for the result of an import that another officer sent.
  */
 export function addExportPages(scope: FastifyInstance, deps: OfficeDeps): void {
-  const add = (path: string, schema: object, isSigned: boolean, handler: Handler): void => {
-    scope.get(path, { schema }, handler)
-    if (isSigned) scope.post(path, { schema: { ...schema, body: Signature } }, handler)
-  }
   for (const declared of deps.exports) {
     const { path, params, query: querystring } = declared
-    add(path, { params, querystring }, purposeOf(declared) !== null, (_, reply) =>
-      sendExport(reply, deps, declared),
-    )
+    const send: Handler = (_, reply) => sendExport(reply, deps, declared)
+    if (purposeOf(declared) === null) scope.get(path, { schema: { params, querystring } }, send)
+    else addSignedRoutes(scope, path, { params, querystring }, send)
   }
-  add(`${IMPOR}/:impor_id/tanda/:nama`, { params: Result }, true, (_, reply) => signResult(reply, deps))
+  addSignedRoutes(scope, `${IMPOR}/:impor_id/tanda/:nama`, { params: Result }, (_, reply) =>
+    signResult(reply, deps),
+  )
+}
+
+/** GET asks for a signature, which comes back by POST. */
+export function addSignedRoutes(
+  scope: FastifyInstance,
+  path: string,
+  schema: object,
+  handler: Handler,
+): void {
+  scope.get(path, { schema }, handler)
+  scope.post(path, { schema: { ...schema, body: Signature } }, handler)
 }
 
 async function sendExport(reply: FastifyReply, deps: OfficeDeps, declared: Export): Promise<FastifyReply> {

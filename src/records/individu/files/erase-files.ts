@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
+import { findOwnVillageIn } from '../../../platform/db/installation/installation-store.ts'
 import { recordAudit } from '../../../platform/audit/audit-store.ts'
 import { NASIONAL } from '../../../platform/audit/entry.ts'
 import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
@@ -31,7 +32,9 @@ export async function eraseUnrecorded(act: Act, said: Spelling): Promise<ErasedF
   const done = await eraseByMarks(act, { records: [], cases: [] }, [said])
   const { ditulis_ulang, dimusnahkan, ditahan } = done
   const isi = { ditulis_ulang, dimusnahkan, ditahan: ditahan.length }
-  await recordAudit(act, { jenis: 'berkas.erase', kode_kabkota: NASIONAL, subject_id: null, isi })
+  // a village's operator must be able to read it, because her downloaded backups hold the same files
+  const kode_kabkota = (await findOwnVillageIn(act.tx))?.slice(0, 4) ?? NASIONAL
+  await recordAudit(act, { jenis: 'berkas.erase', kode_kabkota, subject_id: null, isi })
   return done
 }
 
