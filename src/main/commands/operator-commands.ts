@@ -18,7 +18,7 @@ export const OPERATOR_COMMANDS: readonly Command[] = [
   },
   {
     nama: 'pulihkan',
-    argumen: ['DATA', 'KUNCI'],
+    argumen: ['DATA', '[KUNCI]'],
     opsi: { kunci: { nilai: 'BERKAS' } },
     load: () => import('./operate/command-pulihkan.ts'),
   },

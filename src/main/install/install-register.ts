@@ -6,6 +6,8 @@ import { loadWilayah } from '../../core/wilayah/wilayah.ts'
 import { type CheckedAddress, checkAddress } from '../settings/check-address.ts'
 import type { Config } from '../settings/config.ts'
 import { readOrigin } from '../settings/origin.ts'
+import { rememberRegister } from '../settings/remembered-register.mjs'
+import { formatMoment } from '../../platform/lib/words/format.ts'
 import type { Setara } from '../assembly/setara.ts'
 import { writeSettings } from '../settings/settings-file.ts'
 import {
@@ -17,6 +19,7 @@ import { findRegionAdmin } from '../../core/petugas/petugas-store.ts'
 
 /** What somebody answers to set up a register, and how each answer is read. They throw LaunchProblem. */
 export const ANSWERS = {
+  jam: requireRightClock,
   wilayah: (typed: string) => findRegency(loadWilayah(), typed),
   pengelola: lineReader(/\S{2}/, 'Tulis nama orang atau bagiannya, misalnya Deni, Diskominfo.'),
   kontak: lineReader(/^([+\d][\d ()-]{7,}|\S+@\S+\.\S+)$/, 'Contoh: 0812 3456 7890'),
@@ -24,6 +27,19 @@ export const ANSWERS = {
   nama: lineReader(/^\D{3,}$/, 'Tulis nama lengkapnya.'),
   dasar: lineReader(/\d/, 'Contoh: SK 821/1/2026'),
 } as const
+
+export function formatClockQuestion(): string {
+  const now = formatMoment('id', new Date(), { dateStyle: 'full', timeStyle: 'short' })
+  return `Menurut mesin ini sekarang ${now} WIB. Benar?`
+}
+
+function requireRightClock(typed: string): void {
+  if (!/^ya?$/i.test(typed))
+    throw new LaunchProblem(
+      'Semua tenggat dihitung dengan jam ini.',
+      'Betulkan jam mesin dulu, lalu jawab ya.',
+    )
+}
 
 function lineReader(shape: RegExp, example: string): (typed: string) => string {
   return (typed) => {
@@ -43,6 +59,13 @@ export async function recordInstallation(
   await withClient(urls.setara_migrasi, (owner) => updateInstallation(owner, installation))
 }
 
+/** On this machine the site has the port of the server. */
+export function formatOwnAddress({ alamat, port }: Config): string {
+  const url = new URL(alamat)
+  if (url.hostname === '127.0.0.1') url.port = String(port)
+  return url.origin
+}
+
 /** Stores what the next start needs to know. */
 export function storeAddress(config: Config, { alamat }: CheckedAddress): void {
   writeSettings(config.data, {
@@ -51,6 +74,7 @@ export function storeAddress(config: Config, { alamat }: CheckedAddress): void {
     ...(config.database_url !== '' && { DATABASE_URL: config.database_url }),
     ...(config.port !== 8080 && { SETARA_PORT: String(config.port) }),
   })
+  rememberRegister(config.data, process.env)
 }
 
 /** An administrator of the regency, if it has one; rather one who has signed in and chosen a key. */

@@ -6,43 +6,63 @@ import { addPetugas, dismissPetugas } from '../../core/petugas/petugas-command.t
 import { VILLAGE_ROLES, type VillagePost } from '../../core/petugas/village-preset.ts'
 import type { Terminal } from '../adapters/terminal.ts'
 import type { Setara } from '../assembly/setara.ts'
-import { ANSWERS, inviteAdmin } from './install-register.ts'
+import { ANSWERS, formatOwnAddress, inviteAdmin, storeAddress } from './install-register.ts'
 import { recordOwnVillage } from '../../platform/db/installation/installation-store.ts'
 import { findRoleHolder, type RoleHolder } from '../../core/petugas/petugas-store.ts'
 import { markSmallRegister } from '../../platform/db/embedded/small-register.mjs'
 
-export const VILLAGE_POSTS: Readonly<Record<VillagePost, string>> = {
+const VILLAGE_POSTS: Readonly<Record<VillagePost, string>> = {
   operator: 'operator desa',
   head: 'kepala desa',
 }
 
+export type VillageNames = Readonly<Record<VillagePost, string>>
+
+export interface VillageInvitation {
+  /** With her post: "Sri Lestari, operator desa". */
+  who: string
+  link: string
+}
+
+/** Offers the names of those who hold the posts now. */
+export async function askVillageNames(setara: Setara, { ask }: Pick<Terminal, 'ask'>): Promise<VillageNames> {
+  const old = await findHolders(setara)
+  const askName = (post: VillagePost, other = ''): Promise<string> =>
+    ask(`${formatNameQuestion(post)}${old[post] ? ` [${old[post].nama}]` : ''}`, (typed) =>
+      readPostName(typed || (old[post]?.nama ?? ''), other),
+    )
+  const operator = await askName('operator')
+  return { operator, head: await askName('head', operator) }
+}
+
+export function formatNameQuestion(post: VillagePost): string {
+  return `Nama ${VILLAGE_POSTS[post]}?`
+}
+
+/** `other` holds the other post. Throws LaunchProblem. */
+export function readPostName(typed: string, other = ''): string {
+  const nama = ANSWERS.nama(typed)
+  if (nama.toLowerCase() !== other.toLowerCase()) return nama
+  throw new LaunchProblem(
+    'Keduanya harus orang yang berbeda.',
+    'Bila namanya sama, tambahkan nama belakangnya.',
+  )
+}
+
 /**
- * Asks for the village's two people, and makes the register that village's own. Run again, another name hands the post
- * over. Returns the link of each who has not signed in yet.
+ * Makes the register that village's own. Run again, another name hands the post over. Returns the link of each who has
+ * not signed in yet.
  */
 export async function installVillage(
   setara: Setara,
   kode_desa: string,
-  { ask }: Pick<Terminal, 'ask'>,
-): Promise<{ post: VillagePost; nama: string; link: string }[]> {
-  if (!setara.kode_desa) await requireNoOfficers(setara)
-  const old = {
-    operator: await findHolder(setara, 'operator_desa'),
-    head: await findHolder(setara, 'kepala_opd'),
-  }
-  const askName = (post: VillagePost, other = ''): Promise<string> =>
-    ask(`Nama ${VILLAGE_POSTS[post]}?${old[post] ? ` [${old[post].nama}]` : ''}`, (typed) => {
-      const nama = ANSWERS.nama(typed || (old[post]?.nama ?? ''))
-      if (nama.toLowerCase() !== other.toLowerCase()) return nama
-      throw new LaunchProblem(
-        'Keduanya harus orang yang berbeda.',
-        'Bila namanya sama, tambahkan nama belakangnya.',
-      )
-    })
-  const operator = await askName('operator')
-  const names = { operator, head: await askName('head', operator) }
-  await recordVillage(setara, kode_desa, operator)
+  names: VillageNames,
+): Promise<VillageInvitation[]> {
+  const old = await findHolders(setara)
+  await recordVillage(setara, kode_desa, names.operator)
   markSmallRegister(setara.config.data)
+  const alamat = formatOwnAddress(setara.config)
+  storeAddress(setara.config, { alamat, kurang: '' })
   const posts = ['operator', 'head'] as const
   const isKept = (post: VillagePost): boolean => old[post]?.nama.toLowerCase() === names[post].toLowerCase()
   for (const post of posts) if (old[post] && !isKept(post)) await dismissPetugas(setara, old[post].petugas_id)
@@ -52,9 +72,8 @@ export async function installVillage(
     const petugas_id = kept?.petugas_id ?? (await appoint(setara, kode_desa, post, names[post]))
     if (!kept?.hasKey)
       links.push({
-        post,
-        nama: names[post],
-        link: await inviteAdmin(setara, petugas_id, setara.config.alamat),
+        who: `${names[post]}, ${VILLAGE_POSTS[post]}`,
+        link: await inviteAdmin(setara, petugas_id, alamat),
       })
   }
   return links
@@ -82,7 +101,7 @@ async function recordVillage({ urls }: Setara, kode_desa: string, operator: stri
   })
 }
 
-/** The role by which `findHolder` knows the post comes last, so that an interrupted run is completed by the next. */
+/** The role by which `findHolders` knows the post comes last, so that an interrupted run is completed by the next. */
 async function appoint(setara: Setara, kode_desa: string, post: VillagePost, nama: string): Promise<string> {
   const roles = post === 'operator' ? VILLAGE_ROLES.operator.toReversed() : VILLAGE_ROLES.head
   let petugas_id = ''
@@ -94,6 +113,10 @@ async function appoint(setara: Setara, kode_desa: string, post: VillagePost, nam
   return petugas_id
 }
 
-function findHolder({ urls }: Setara, peran: string): Promise<RoleHolder | undefined> {
-  return withClient(urls.setara_migrasi, (owner) => findRoleHolder(owner, peran))
+async function findHolders(setara: Setara): Promise<Record<VillagePost, RoleHolder | undefined>> {
+  if (!setara.kode_desa) await requireNoOfficers(setara)
+  return withClient(setara.urls.setara_migrasi, async (owner) => ({
+    operator: await findRoleHolder(owner, 'operator_desa'),
+    head: await findRoleHolder(owner, 'kepala_opd'),
+  }))
 }

@@ -1,5 +1,5 @@
 import { LaunchProblem } from '../../platform/db/launch-problem.ts'
-import { CariDesa, type FoundVillage } from '../../core/wilayah/village-search.ts'
+import { CariDesa, type FoundVillage, type VillageSearch } from '../../core/wilayah/village-search.ts'
 import { loadWilayah } from '../../core/wilayah/wilayah.ts'
 import { ANSWERS } from './install-register.ts'
 
@@ -20,17 +20,22 @@ export function createPlaceReader(): (typed: string) => string {
     const found = search.find(typed)
     if (regency && (regency.message !== 'Belum ditemukan.' || found.hasil !== 'desa' || found.jumlah === 0))
       throw new LaunchProblem(regency.message, `${regency.langkah} Untuk satu desa, awali dengan "Desa".`)
-    const [only] = found.desa
-    if (only && found.hasil === 'desa' && found.jumlah === 1) return only.kode
     listed = found.desa
-    if (!only)
-      throw new LaunchProblem('Desa itu belum ditemukan.', 'Periksa ejaannya, atau tulis kodenya (10 angka).')
+    const only = findOnlyVillage(found)
+    if (only) return only.kode
     const lines = listed.map(({ nama, tempat }, n) => `\n  ${n + 1}. ${nama}, ${tempat}`)
     throw new LaunchProblem(
       'Desa yang mana?',
       `Ketik nomornya. Bila tidak ada di sini, tulis lagi bersama kecamatannya.${lines.join('')}`,
     )
   }
+}
+
+/** Nothing when somebody has to choose. Throws LaunchProblem when there is nothing to choose from. */
+export function findOnlyVillage(found: VillageSearch): FoundVillage | undefined {
+  if (found.desa.length === 0)
+    throw new LaunchProblem('Desa itu belum ditemukan.', 'Periksa ejaannya, atau tulis kodenya (10 angka).')
+  return found.hasil === 'desa' && found.jumlah === 1 ? found.desa[0] : undefined
 }
 
 function findRegencyOrProblem(typed: string): string | LaunchProblem {

@@ -18,10 +18,14 @@ export function readSettings(env: Env): Env {
 export function writeSettings(home: string, settings: Readonly<Record<string, string>>): void {
   const file = settingsIn(home)
   const known = existsSync(file) ? parseEnv(readFileSync(file, 'utf8')) : {}
-  const lines = Object.entries({ ...known, ...settings }).map(([name, value]) => `${name}='${value ?? ''}'\n`)
   mkdirSync(home, { recursive: true, mode: 0o755 })
-  writeFileSync(`${file}.baru`, lines.join(''), { mode: 0o600, flush: true })
+  writeFileSync(`${file}.baru`, formatSettings({ ...known, ...settings }), { mode: 0o600, flush: true })
   renameSync(`${file}.baru`, file)
+}
+
+export function formatSettings(settings: Env): string {
+  const lines = Object.entries(settings).map(([name, value]) => `${name}='${value ?? ''}'\n`)
+  return lines.join('')
 }
 
 /** Settings that belong to a machine, not to its register. */

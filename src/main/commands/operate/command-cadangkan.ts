@@ -1,12 +1,7 @@
 import { resolve } from 'node:path'
 import { formatAngka } from '../../../platform/lib/words/format.ts'
-import { createRecoveryKey } from '../../../platform/cadangan/recovery-key.ts'
-import {
-  type BackupPlan,
-  hasRecipient,
-  runCadangan,
-  writeRecipient,
-} from '../../../platform/cadangan/run-cadangan.ts'
+import type { BackupFolders } from '../../../platform/cadangan/create-cadangan.ts'
+import { type BackupPlan, hasRecipient, runCadangan } from '../../../platform/cadangan/run-cadangan.ts'
 import { tryCadangan } from '../../../platform/cadangan/try-cadangan.ts'
 import { LaunchProblem } from '../../../platform/db/launch-problem.ts'
 import { prepareEmpty } from '../../../platform/db/prepare-database.ts'
@@ -15,26 +10,32 @@ import type { CommandInput } from '../command.ts'
 import { type Config, findCopyDestinations, keyDir, planCadangan } from '../../settings/config.ts'
 import { withTrialServer } from '../../assembly/backup-jobs.ts'
 import { openServer } from '../../assembly/setara.ts'
-import { openTerminal, type Terminal } from '../../adapters/terminal.ts'
+import { openTerminal } from '../../adapters/terminal.ts'
 import { copyCadangan } from '../../../platform/cadangan/copy-cadangan.ts'
 import { isLocalDestination } from '../../../platform/cadangan/rclone.ts'
-import { writeSettings } from '../../settings/settings-file.ts'
+import { formatSettings, writeSettings } from '../../settings/settings-file.ts'
+import { showRecoveryKey } from '../../install/first-backup.ts'
 
 /** Makes a backup now. It changes no table, so it is also the first step of an upgrade. */
 export async function run({ config, options, switches }: CommandInput): Promise<void> {
   if (!hasKeyFiles(keyDir(config)) && !hasRecipient(config.data))
     throw new LaunchProblem(
       `Di ${config.data} belum ada register yang bisa dicadangkan.`,
-      'Periksa SETARA_DATA, atau mulai dengan: npm run setara -- pasang',
+      'Periksa SETARA_DATA. Untuk memasang atau memulihkan register: npm run setara -- server --pekerja',
     )
+  const named = readNamedDestinations(config, options)
   if (switches.has('kunci-baru') || !hasRecipient(config.data)) await handOutRecoveryKey(config)
   const server = await openServer(config)
   try {
     const urls = await prepareEmpty({ ...server, keyDir: keyDir(config) })
-    console.log('Mencadangkan; situs boleh tetap melayani ...')
+    console.log(`Mencadangkan ${config.data}; situs boleh tetap melayani ...`)
     const deleted: string[] = []
     const plan = planCadangan(config, urls.setara_migrasi)
-    const made = await runCadangan({ ...plan, onDeleted: (path) => deleted.push(path) })
+    const made = await runCadangan({
+      ...plan,
+      ...(named && { comingSettings: formatSettings(asSettings(named)) }),
+      onDeleted: (path) => deleted.push(path),
+    })
     const size = `${formatAngka('id', Math.ceil(made.ukuran / 1e6))} MB`
     console.log(
       `Selesai, dan sudah dibaca ulang sampai akhir (${size}):\n  ${made.data.path}\n  ${made.kunci.path}`,
@@ -44,7 +45,7 @@ export async function run({ config, options, switches }: CommandInput): Promise<
         ? 'Tidak ada cadangan lama yang dihapus.'
         : ['Dihapus, karena sudah lebih dari seminggu dan ada yang lebih baru:', ...deleted].join('\n  '),
     )
-    const hasDestination = await copyOff(config, plan, options)
+    const hasDestination = await copyOff(config, plan, named)
     if (made.satu_disk && !hasDestination)
       console.log(
         'Cadangan ini masih di disk yang sama dengan registernya. Salin kedua berkas ke dua tempat lain yang berbeda: cadangkan --jauh TUJUAN --kunci-jauh TUJUAN',
@@ -58,19 +59,29 @@ export async function run({ config, options, switches }: CommandInput): Promise<
   }
 }
 
+/** Null when the command names none. */
+function readNamedDestinations(config: Config, options: CommandInput['options']): BackupFolders | null {
+  const { jauh, 'kunci-jauh': kunciJauh } = options
+  if (jauh === undefined && kunciJauh === undefined) return null
+  const kept = findCopyDestinations(config)
+  return {
+    data: jauh === undefined ? (kept?.data ?? '') : resolveDestination(jauh),
+    kunci: kunciJauh === undefined ? (kept?.kunci ?? '') : resolveDestination(kunciJauh),
+  }
+}
+
+function asSettings({ data, kunci }: BackupFolders): Record<string, string> {
+  return { SETARA_CADANGAN_JAUH: data, SETARA_CADANGAN_KUNCI_JAUH: kunci }
+}
+
 /**
  * Whether there are destinations. New ones are kept only once they have worked. A failure of the kept ones fails no
  * upgrade.
  */
-async function copyOff(config: Config, plan: BackupPlan, options: CommandInput['options']): Promise<boolean> {
-  const { jauh, 'kunci-jauh': kunciJauh } = options
-  const isNew = jauh !== undefined || kunciJauh !== undefined
-  const kept = findCopyDestinations(config)
-  if (!kept && !isNew) return false
-  const destinations = {
-    data: jauh === undefined ? (kept?.data ?? '') : resolveDestination(jauh),
-    kunci: kunciJauh === undefined ? (kept?.kunci ?? '') : resolveDestination(kunciJauh),
-  }
+async function copyOff(config: Config, plan: BackupPlan, named: BackupFolders | null): Promise<boolean> {
+  const isNew = named !== null
+  const destinations = named ?? findCopyDestinations(config)
+  if (!destinations) return false
   console.log('Menyalin ke luar mesin ...')
   const copied = await copyCadangan(plan, destinations).catch((error: unknown) => {
     if (isNew || !(error instanceof LaunchProblem)) throw error
@@ -84,10 +95,7 @@ async function copyOff(config: Config, plan: BackupPlan, options: CommandInput['
   }
   console.log(['Tersalin, dan sudah dibaca ulang:', ...copied].join('\n  '))
   if (!isNew) return true
-  writeSettings(config.data, {
-    SETARA_CADANGAN_JAUH: destinations.data,
-    SETARA_CADANGAN_KUNCI_JAUH: destinations.kunci,
-  })
+  writeSettings(config.data, asSettings(destinations))
   console.log(
     'Cadangan berikutnya ikut disalin ke sana. Tulis kedua tujuan dan cara masuknya pada lembar kunci pemulihan.',
   )
@@ -110,27 +118,4 @@ async function handOutRecoveryKey(config: Config): Promise<void> {
   } finally {
     terminal.close()
   }
-}
-
-/** Shows a new recovery key once, and goes on when somebody has written it down. */
-export async function showRecoveryKey(home: string, { ask }: Terminal): Promise<void> {
-  const { rahasia, publik } = createRecoveryKey()
-  const [, name = '', letters = ''] = /^(.*-1)(.*)$/.exec(rahasia) ?? []
-  const groups = letters.match(/.{1,6}/g) ?? []
-  console.log(
-    [
-      'KUNCI PEMULIHAN. Hanya kunci ini yang membuka cadangan. Mesin ini tidak menyimpannya.',
-      '',
-      `  ${name} ${groups.join(' ')}`,
-      '',
-      'Tulis atau cetak dua lembar. Simpan di dua tempat terkunci, jangan di komputer ini.',
-      'Tulis juga di lembar itu: ke mana cadangan disalin, dan cara masuk ke sana. Keduanya ikut hilang bersama mesin ini.',
-      'Tanpa kunci ini tidak ada yang bisa membaca cadangan, juga pembuat program.',
-    ].join('\n'),
-  )
-  await ask('Sudah ditulis? Ketik kelompok huruf terakhirnya:', (answer) => {
-    if (answer.toUpperCase() !== groups.at(-1))
-      throw new LaunchProblem('Belum sama.', 'Lihat ujung kunci di atas.')
-  })
-  writeRecipient(home, publik)
 }

@@ -1,14 +1,13 @@
 import { statfs } from 'node:fs/promises'
-import { formatMoment } from '../../../platform/lib/words/format.ts'
 import { asTypedHere } from '../../settings/own-command.mjs'
-import { hasRecipient, runCadangan } from '../../../platform/cadangan/run-cadangan.ts'
+import { hasRecipient } from '../../../platform/cadangan/run-cadangan.ts'
 import { LaunchProblem } from '../../../platform/db/launch-problem.ts'
 import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
 import { askParties } from '../../install/ask-parties.ts'
 import { askSambungan } from '../../install/ask-sambungan.ts'
 import type { CheckedAddress } from '../../settings/check-address.ts'
 import type { CommandInput } from '../command.ts'
-import { showRecoveryKey } from './command-cadangkan.ts'
+import { makeFirstBackup, showRecoveryKey } from '../../install/first-backup.ts'
 import {
   type Reach,
   type ReachWish,
@@ -22,6 +21,8 @@ import {
   ANSWERS,
   appointAdmin,
   findAdmin,
+  formatClockQuestion,
+  formatOwnAddress,
   inviteAdmin,
   readInstallation,
   recordInstallation,
@@ -31,10 +32,9 @@ import { openSetara, type Setara } from '../../assembly/setara.ts'
 import { openTerminal, type Terminal } from '../../adapters/terminal.ts'
 import { writeCommand } from '../write-command.ts'
 import { formatVillageName } from '../../../core/export/letterhead.ts'
-import { installVillage, VILLAGE_POSTS } from '../../install/install-village.ts'
+import { askVillageNames, installVillage } from '../../install/install-village.ts'
 import { createPlaceReader } from '../../install/read-place.ts'
 import { readOrigin } from '../../settings/origin.ts'
-import { planCadangan } from '../../settings/config.ts'
 
 /** Enough for a regency of a million people, with its backups. */
 const ROOM_BYTES = 20e9
@@ -65,7 +65,7 @@ export async function run({ config, options }: CommandInput): Promise<void> {
     const isAsked = process.stdin.isTTY && !flagged.luar && !flagged.layanan
     const wish = isAsked ? await askParties(terminal, await readReach(setara), isNew) : flagged
     const reach = await recordReach(setara, wilayah, wish)
-    const before = addressOf(config)
+    const before = formatOwnAddress(config)
     const address = await terminal.ask(`Alamat situs [${before}]:`, (typed) =>
       ANSWERS.alamat(typed || before),
     )
@@ -76,7 +76,7 @@ export async function run({ config, options }: CommandInput): Promise<void> {
       isHuman: process.stdin.isTTY,
     })
     const link = await askAdmin(setara, { wilayah, alamat: address.alamat }, terminal)
-    if (!hasRecipient(config.data)) await showRecoveryKey(config.data, terminal)
+    await startBackups(setara, terminal)
     console.log(tellNext(config.data, address, link, reach))
   } finally {
     terminal.close()
@@ -91,11 +91,10 @@ function readFlags({ pihak, melayani }: CommandInput['options']): ReachWish {
   }
 }
 
-/** On this machine the site has the port of the server. */
-function addressOf({ alamat, port }: CommandInput['config']): string {
-  const url = new URL(alamat)
-  if (url.hostname === '127.0.0.1') url.port = String(port)
-  return url.origin
+async function startBackups(setara: Setara, terminal: Terminal): Promise<void> {
+  if (hasRecipient(setara.config.data)) return
+  await showRecoveryKey(setara.config.data, terminal)
+  console.log(await makeFirstBackup(setara))
 }
 
 /** What no answer can repair later: a wrong clock, a full disk. */
@@ -104,14 +103,7 @@ async function checkMachine(home: string, { ask }: Terminal): Promise<void> {
   const room = bavail * bsize
   if (room < ROOM_BYTES)
     console.log(`Sisa ruang hanya ${Math.floor(room / 1e9)} GB; untuk satu kabupaten siapkan 20 GB.`)
-  const now = formatMoment('id', new Date(), { dateStyle: 'full', timeStyle: 'short' })
-  await ask(`Menurut mesin ini sekarang ${now} WIB. Benar? [ya]`, (typed) => {
-    if (!/^(y|ya)?$/i.test(typed))
-      throw new LaunchProblem(
-        'Semua tenggat dihitung dengan jam ini.',
-        'Betulkan jam mesin dulu, lalu jawab ya.',
-      )
-  })
+  await ask(`${formatClockQuestion()} [ya]`, (typed) => ANSWERS.jam(typed || 'ya'))
 }
 
 function hint(text: string | null): string {
@@ -131,13 +123,8 @@ async function askPlace(setara: Setara, { ask }: Terminal): Promise<string> {
 
 async function setUpVillage(setara: Setara, kode_desa: string, terminal: Terminal): Promise<void> {
   const { config } = setara
-  const links = await installVillage(setara, kode_desa, terminal)
-  storeAddress(config, { alamat: addressOf(config), kurang: '' })
-  if (!hasRecipient(config.data)) {
-    await showRecoveryKey(config.data, terminal)
-    // or the first home page would ask for a command
-    await runCadangan(planCadangan(config, setara.urls.setara_migrasi))
-  }
+  const links = await installVillage(setara, kode_desa, await askVillageNames(setara, terminal))
+  await startBackups(setara, terminal)
   console.log(
     [
       `\nRegister ${formatVillageName(kode_desa)} terpasang.`,
@@ -145,7 +132,7 @@ async function setUpVillage(setara: Setara, kode_desa: string, terminal: Termina
       links.length > 0
         ? 'Lalu tiap orang membuka tautannya sendiri. Sekali pakai, berlaku 7 hari:'
         : `Lalu buka ${readOrigin(config).origin}/petugas`,
-      ...links.map(({ post, nama, link }) => `  ${nama}, ${VILLAGE_POSTS[post]}:\n    ${link}`),
+      ...links.map(({ who, link }) => `  ${who}:\n    ${link}`),
       asTypedHere('Panduannya: docs/panduan/register-desa.md'),
     ].join('\n'),
   )
@@ -189,7 +176,7 @@ function tellNext(
       : `Kirim tautan ini kepada administrator. Sekali pakai, berlaku 7 hari:\n   ${link}`,
     'Beranda menuntun administrator, mulai dari mengundang tim. Tanpa pengawas, pengaduan tidak diterima.',
     `Sesudah kepala dinas masuk, akui akunnya; ia mengakui yang lain: ${writeCommand('petugas akui "NAMA"', home)}`,
-    `Buat cadangan pertama: ${writeCommand('cadangkan', home)}`,
+    `Salin cadangannya ke luar mesin: ${writeCommand('cadangkan --jauh TUJUAN --kunci-jauh TUJUAN', home)}`,
   ]
   return [
     `\nTerpasang. Alamatnya: ${alamat}`,
