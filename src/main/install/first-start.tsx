@@ -1,201 +1,187 @@
 import { timingSafeEqual } from 'node:crypto'
-import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox'
-import type { FastifyInstance } from 'fastify'
+import type { FastifyInstance, FastifyReply } from 'fastify'
+import type { VNode } from 'preact'
 import { Type } from 'typebox'
+import { createRecoveryKey, type RecoveryKey } from '../../platform/cadangan/recovery-key.ts'
+import { hasRecipient, writeRecipient } from '../../platform/cadangan/run-cadangan.ts'
 import { LaunchProblem } from '../../platform/db/launch-problem.ts'
 import { htmlAnswer, sendAnswer } from '../../platform/http/answer.ts'
-import { pageContext } from '../../platform/http/page-context.ts'
 import { RateLimit, takeOrRefuse } from '../../platform/http/rate-limit.ts'
 import { createCode, readCode } from '../../platform/lib/codes/crockford.ts'
 import { Problem } from '../../platform/lib/problem.ts'
-import { writeCommand } from '../commands/write-command.ts'
-import { DoorPage } from '../../channels/office/sign-in/sign-in-pages.tsx'
-import { Button } from '../../platform/web/components/button/button.tsx'
-import { ErrorSummary } from '../../platform/web/components/error-summary/error-summary.tsx'
-import { Input } from '../../platform/web/components/input/input.tsx'
-import { Radios } from '../../platform/web/components/radios/radios.tsx'
-import { type PageContext, renderPage } from '../../platform/web/page.tsx'
-import { type Reach, readParties, recordReach, tellReach } from './install-parties.ts'
-import {
-  ANSWERS,
-  appointAdmin,
-  readInstallation,
-  recordInstallation,
-  storeAddress,
-} from './install-register.ts'
+import { renderPage } from '../../platform/web/page.tsx'
 import type { Setara } from '../assembly/setara.ts'
-
-export const FIRST_START = '/pasang'
+import type { Config } from '../settings/config.ts'
+import { makeFirstBackup, requireLastGroup } from './first-backup.ts'
+import {
+  FIRST_START,
+  RecoveryKeyPage,
+  SetupChoicePage,
+  SetupDonePage,
+  SetupFormPage,
+  type SetupRefusal,
+} from './first-start-pages.tsx'
+import { formatOwnAddress, readInstallation } from './install-register.ts'
+import {
+  type ReadSetupAnswer,
+  SETUP_FORMS,
+  type SetupAnswers,
+  type SetupForm,
+  type SetupPlan,
+  type SetupResult,
+} from './setup-forms.ts'
 
 /** The code is long; this only keeps the log quiet. */
 const TRIES = { most: 20, window_ms: 60_000 }
-const Text = Type.String({ maxLength: 200, default: '' })
-const FIELDS = [
-  ['kode', 'Kode dari terminal', 'Tertulis saat program menyala.'],
-  ['wilayah', 'Kabupaten atau kota', 'Misalnya: Kabupaten Bogor'],
-  ['pengelola', 'Siapa yang mengelola mesin ini?', 'Nama orang atau bagiannya. Petugas melihatnya.'],
-  ['kontak', 'Telepon atau surelnya', ''],
-  ['alamat', 'Alamat situs', 'Seperti yang nanti diketik warga.'],
-  ['nama', 'Nama administrator pertama', ''],
-  ['dasar', 'Nomor surat keputusan yang mengangkatnya', 'Misalnya: SK 821/1/2026'],
-] as const
-const PARTIES = [
-  ['sendiri', 'Dinas Sosial sendiri, hanya untuk kabupaten atau kota ini'],
-  ['semua', 'Juga kementerian dan semua pihak lain, dengan akunnya sendiri'],
-] as const
-type Field = (typeof FIELDS)[number][0] | 'pihak'
-type Typed = Partial<Readonly<Record<Field, string>>>
-const Body = Type.Object({
-  ...{ kode: Text, wilayah: Text, pengelola: Text, kontak: Text, alamat: Text, nama: Text, dasar: Text },
-  pihak: Type.Optional(Text),
+const Body = Type.Record(Type.String({ pattern: '^[a-z_]+$' }), Type.String({ maxLength: 200 }), {
+  additionalProperties: false,
 })
+const RESTART = 'Mulai ulang programnya dahulu. Sebagai layanan: systemctl restart setara.'
+
+/** Lets whoever sees the terminal make one register. */
+export class FirstStartGate {
+  readonly code: string = createCode()
+  /** Resolves once a register has been made. */
+  readonly done: Promise<SetupResult>
+  readonly #limit = new RateLimit(TRIES)
+  readonly #finish: (result: SetupResult) => void
+  #underway: Promise<SetupResult> | undefined
+  #isDone = false
+
+  constructor() {
+    const { promise, resolve } = Promise.withResolvers<SetupResult>()
+    this.done = promise
+    this.#finish = resolve
+  }
+
+  get isDone(): boolean {
+    return this.#isDone
+  }
+
+  requireOpen(): void {
+    if (this.#isDone) throw new Problem('halaman.tidak_ada')
+  }
+
+  /** Throws LaunchProblem. */
+  requireCode(typed: string): void {
+    takeOrRefuse(this.#limit, 'pasang')
+    const read = readCode(typed)
+    if (read === null || !timingSafeEqual(Buffer.from(read), Buffer.from(this.code)))
+      throw new LaunchProblem('Kode itu salah.', 'Salin dari terminal, atau dari journalctl -u setara.')
+  }
+
+  /** A button that is pressed twice gets the first press's result. After a failure it may be tried again. */
+  async makeOnce(make: () => Promise<SetupResult>): Promise<SetupResult> {
+    try {
+      const result = await (this.#underway ??= make())
+      this.#isDone = true
+      this.#finish(result)
+      return result
+    } catch (error) {
+      this.#underway = undefined
+      throw error
+    }
+  }
+}
+
+interface SetupDeps {
+  config: Config
+  gate: FirstStartGate
+  choice: VNode
+  /** Runs `install` on the register, which may have to be made first. */
+  withRegister(install: (setara: Setara) => Promise<SetupResult>): Promise<SetupResult>
+}
 
 /**
- * A register for real people that was never set up asks its questions on a page, like `setara pasang`. Returns the code
- * that only whoever sees the terminal can type; null when there is nothing to set up. The page ends with its success.
+ * A register for real people that is served but was never set up asks its questions on a page, like `setara pasang`.
+ * Returns the code that only whoever sees the terminal can type; null when there is nothing to set up.
  */
 export async function openFirstStart(setara: Setara, app: FastifyInstance): Promise<string | null> {
-  if (setara.purpose !== 'nyata' || (await readInstallation(setara)).kode_wilayah !== null) return null
-  const code = createCode()
-  const limit = new RateLimit(TRIES)
-  let isOpen = true
-  const requireOpen = () => {
-    if (!isOpen) throw new Problem('halaman.tidak_ada')
-  }
-  const routes = app.withTypeProvider<TypeBoxTypeProvider>()
-  routes.get(FIRST_START, (request, reply) => {
-    requireOpen()
-    const page = (
-      <QuestionsPage
-        context={pageContext(request)}
-        typed={{ alamat: setara.config.alamat, pihak: 'sendiri' }}
-      />
-    )
-    return sendAnswer(reply, htmlAnswer(renderPage(page)))
+  if (!(await awaitsSetup(setara))) return null
+  const gate = new FirstStartGate()
+  addSetupRoutes(app, {
+    config: setara.config,
+    gate,
+    choice: <SetupChoicePage canRestore={false} />,
+    async withRegister(install) {
+      const result = await install(setara)
+      return { ...result, notes: [RESTART, ...result.notes] }
+    },
   })
-  routes.post(FIRST_START, { schema: { body: Body } }, async (request, reply) => {
-    requireOpen()
-    takeOrRefuse(limit, 'pasang')
-    const context = pageContext(request)
-    const answers = await readAnswers(setara, { pihak: '', ...request.body }, code)
-    if (answers.problem) {
-      const page = <QuestionsPage {...{ context, typed: request.body, ...answers }} />
-      return sendAnswer(reply, htmlAnswer(renderPage(page), 422))
-    }
-    const { wilayah, pengelola, kontak, address, nama, dasar, reach } = answers
-    storeAddress(setara.config, address)
-    const link = await appointAdmin(setara, { nama, dasar, wilayah, alamat: address.alamat })
-    await recordInstallation(setara, { kode_wilayah: wilayah, pengelola, kontak })
-    isOpen = false
-    return sendAnswer(
-      reply,
-      htmlAnswer(
-        renderPage(<DonePage {...{ context, link, ...address }} reach={reach} home={setara.config.data} />),
-      ),
-    )
-  })
-  return code
+  return gate.code
 }
 
-/** Reads each answer for real; the first one that does not fit is asked again. */
-async function readAnswers(setara: Setara, typed: Required<Typed>, code: string) {
-  let field: Field = 'kode'
-  const read = async <T,>(name: Field, reader: (text: string) => T | Promise<T>): Promise<T> => {
+async function awaitsSetup(setara: Setara): Promise<boolean> {
+  return setara.purpose === 'nyata' && (await readInstallation(setara)).kode_wilayah === null
+}
+
+/** The pages end with their success. */
+export function addSetupRoutes(app: FastifyInstance, deps: SetupDeps): void {
+  // one key for all tries, so that a page which is loaded again shows what is on the paper
+  const recoveryKey = createRecoveryKey()
+  const onRequest = async (): Promise<void> => deps.gate.requireOpen()
+  app.get(FIRST_START, { onRequest }, (_request, reply) => sendSetupPage(reply, deps.choice))
+  for (const form of SETUP_FORMS) {
+    const path = `${FIRST_START}/${form.name}`
+    const usual = { alamat: formatOwnAddress(deps.config), pihak: 'sendiri' }
+    app.get(path, { onRequest }, (_request, reply) =>
+      sendSetupPage(reply, <SetupFormPage form={form} typed={usual} />),
+    )
+    app.post<{ Body: SetupAnswers }>(path, { onRequest, schema: { body: Body } }, (request, reply) =>
+      takeSetupForm(reply, { ...deps, form, recoveryKey }, request.body),
+    )
+  }
+}
+
+type FormDeps = SetupDeps & { form: SetupForm; recoveryKey: RecoveryKey }
+
+/** The answers lead to the recovery key's page, which sends them again with the key's last group. */
+async function takeSetupForm(
+  reply: FastifyReply,
+  deps: FormDeps,
+  typed: SetupAnswers,
+): Promise<FastifyReply> {
+  const { config, gate, form, recoveryKey } = deps
+  let field: string | undefined
+  const answer: ReadSetupAnswer = async (name, reader) => {
     field = name
-    return reader(typed[name].trim())
+    const read = await reader(typed[name]?.trim() ?? '')
+    field = undefined
+    return read
   }
+  let keyPage: ((refusal?: SetupRefusal) => VNode) | undefined
   try {
-    await read('kode', (text) => requireCode(text, code))
-    const answers = {
-      problem: null,
-      wilayah: await read('wilayah', ANSWERS.wilayah),
-      pengelola: await read('pengelola', ANSWERS.pengelola),
-      kontak: await read('kontak', ANSWERS.kontak),
-      address: await read('alamat', ANSWERS.alamat),
-      nama: await read('nama', ANSWERS.nama),
-      dasar: await read('dasar', ANSWERS.dasar),
+    await answer('kode', (text) => gate.requireCode(text))
+    const plan = await form.read(answer)
+    if (!hasRecipient(config.data)) {
+      keyPage = (refusal) => <RecoveryKeyPage place={plan.place} {...{ recoveryKey, typed, refusal }} />
+      if (typed['kelompok'] === undefined) return await sendSetupPage(reply, keyPage())
+      await answer('kelompok', (text) => requireLastGroup(recoveryKey, text))
     }
-    // last, because it is stored at once: only storing shows whether it fits the register
-    const reach = await read('pihak', (text) =>
-      recordReach(setara, answers.wilayah, { luar: text === '' ? undefined : readParties(text) }),
+    const result = await gate.makeOnce(() =>
+      deps.withRegister((setara) => carryOut(setara, plan, recoveryKey)),
     )
-    return { ...answers, reach }
+    return await sendSetupPage(reply, <SetupDonePage {...result} />)
   } catch (problem) {
-    if (problem instanceof LaunchProblem) return { problem, field }
-    throw problem
+    if (!(problem instanceof LaunchProblem)) throw problem
+    const refusal = { problem, field }
+    const page =
+      field === 'kelompok' && keyPage ? keyPage(refusal) : <SetupFormPage {...{ form, typed, refusal }} />
+    return sendSetupPage(reply, page, 422)
   }
 }
 
-function requireCode(typed: string, code: string): void {
-  const read = readCode(typed)
-  if (read === null || !timingSafeEqual(Buffer.from(read), Buffer.from(code)))
-    throw new LaunchProblem('Kode itu salah.', 'Salin dari terminal, atau dari journalctl -u setara.')
+async function carryOut(setara: Setara, plan: SetupPlan, recoveryKey: RecoveryKey): Promise<SetupResult> {
+  if (!(await awaitsSetup(setara)))
+    throw new LaunchProblem(
+      'Register ini baru saja dipasang dengan cara lain.',
+      `${RESTART} Tidak ada yang diubah.`,
+    )
+  if (!hasRecipient(setara.config.data)) writeRecipient(setara.config.data, recoveryKey.publik)
+  const result = await plan.install(setara)
+  return { ...result, steps: [await makeFirstBackup(setara), ...result.steps] }
 }
 
-function QuestionsPage(props: {
-  context: PageContext
-  typed: Typed
-  problem?: LaunchProblem | null
-  field?: Field
-}) {
-  const { context, typed, problem, field } = props
-  return (
-    <DoorPage context={context} judul="Memasang register" kembali="/">
-      {problem && (
-        <ErrorSummary title={problem.message} list={[{ text: problem.langkah, href: `#${field}` }]} />
-      )}
-      <p class="govuk-body">Register ini untuk orang sungguhan. Jawaban yang belum cocok ditanyakan lagi.</p>
-      <form method="post" action={FIRST_START} novalidate>
-        {FIELDS.map(([name, label, hint]) => (
-          <Input
-            name={name}
-            label={{ children: label, classes: 'govuk-label--s' }}
-            {...(hint && { hint: { text: hint } })}
-            value={typed[name] ?? ''}
-            autocomplete="off"
-            error={problem && field === name ? { text: problem.message, prefix: 'Kesalahan' } : undefined}
-          />
-        ))}
-        <Radios
-          name="pihak"
-          fieldset={{ legend: { text: 'Siapa yang bekerja di sini?', classes: 'govuk-fieldset__legend--s' } }}
-          items={PARTIES.map(([value, text]) => ({ value, text, isChecked: typed.pihak === value }))}
-        />
-        <Button>Pasang</Button>
-      </form>
-    </DoorPage>
-  )
-}
-
-function DonePage(props: {
-  context: PageContext
-  link: string
-  alamat: string
-  kurang: string
-  reach: Reach
-  home: string
-}) {
-  const { context, link, alamat, kurang, home } = props
-  return (
-    <DoorPage context={context} judul="Terpasang" kembali="/">
-      {kurang && <p class="govuk-body">{`Masih kurang: ${kurang}`}</p>}
-      {tellReach(props.reach).map((line) => (
-        <p class="govuk-body">{line}</p>
-      ))}
-      <ol class="govuk-list govuk-list--number">
-        <li>{`Mulai ulang programnya, supaya alamat ${alamat} berlaku: systemctl restart setara.`}</li>
-        <li>
-          {'Kirim tautan ini kepada administrator. Sekali pakai, berlaku 7 hari: '}
-          <a class="govuk-link" href={link}>
-            {link}
-          </a>
-        </li>
-        <li>
-          {`Sesudah kepala dinas diundang dan masuk, akui akunnya: ${writeCommand('petugas akui "NAMA"', home)}`}
-        </li>
-        <li>Buat cadangan pertama di terminal: {writeCommand('cadangkan', home)}</li>
-        <li>Sambungkan Dukcapil, surel, dan SMS kapan saja: {writeCommand('pasang', home)}</li>
-      </ol>
-    </DoorPage>
-  )
+export function sendSetupPage(reply: FastifyReply, page: VNode, status?: number): FastifyReply {
+  return sendAnswer(reply, htmlAnswer(renderPage(page), status))
 }

@@ -2,7 +2,13 @@ import { formatText } from '../../../platform/lib/words/words.ts'
 import type { CommandInput } from '../command.ts'
 import { createSetaraApp } from '../../server/public-app.ts'
 import { createPublicParts } from '../../assembly/citizen.ts'
-import { FIRST_START, openFirstStart } from '../../install/first-start.tsx'
+import { openFirstStart } from '../../install/first-start.tsx'
+import { FIRST_START } from '../../install/first-start-pages.tsx'
+import { lacksRegister, serveFirstStart } from '../../install/serve-first-start.tsx'
+import { openInBrowser } from '../../adapters/open-in-browser.ts'
+import { readOrigin } from '../../settings/origin.ts'
+import { rememberRegister } from '../../settings/remembered-register.mjs'
+import type { Config } from '../../settings/config.ts'
 import { openModelIndividu } from '../../../records/linkage/model-individu.ts'
 import { exitOnFailure, listen, serveUntilStopped } from '../../server/server.ts'
 import { openSetara, type Setara } from '../../assembly/setara.ts'
@@ -17,6 +23,16 @@ import { startHealthyHour } from '../../server/count-healthy-hour.ts'
 import { saveMemory } from '../../server/save-memory.ts'
 
 export async function run({ config, switches }: CommandInput): Promise<void> {
+  if (!lacksRegister(config)) return serve(config, switches)
+  await serveFirstStart(config, (made, freePort) => serve(made, switches, freePort))
+}
+
+/** `freePort` closes the first start, which answers until the site is ready. */
+async function serve(
+  config: Config,
+  switches: CommandInput['switches'],
+  freePort?: () => Promise<void>,
+): Promise<void> {
   const setara = await openSetara(config)
   try {
     const publik = createPublicParts(setara)
@@ -30,6 +46,7 @@ export async function run({ config, switches }: CommandInput): Promise<void> {
     if (setara.kode_desa) saveMemory()
     await distrustDerived(setara)
     await startHealthyHour(setara)
+    await freePort?.()
     const address = await listen(setara, app)
     await exitOnFailure(setara, async () => {
       const sms = startSms(setara, publik)
@@ -38,6 +55,9 @@ export async function run({ config, switches }: CommandInput): Promise<void> {
       await tellStart(setara, address)
       if (code) tellReady(config, 'terminal.server.belumDipasang', { address: address + FIRST_START }, code)
       else process.send?.('melayani')
+      if (!code && setara.purpose === 'nyata') rememberRegister(config.data, process.env)
+      if (code) await openInBrowser(address + FIRST_START)
+      else if (setara.kode_desa && !freePort) await openInBrowser(`${readOrigin(config).origin}/petugas`)
       await serveUntilStopped(setara, app, worker, sms)
     })
   } finally {
