@@ -10,6 +10,10 @@ LINK=/opt/setara
 # The same folder and packages as in bin/setup.mjs, so that the program finds them.
 TOOLS=/var/lib/setara/alat/nodejs26-postgresql18
 WANTED='nodejs=26 postgresql=18'
+# It runs as root. The digests are those of build 0 in conda-forge's repodata: change all three lines together.
+MAMBA_VERSION=2.9.0
+MAMBA_SHA256_X86_64=8761c382127e6363bd9e0a2451aa3ef90d071a79133f736e2f759a3bf13040dd
+MAMBA_SHA256_AARCH64=e705ffeed90ce0659eb546e4b1e1028c9eaf0bc9cc854867b19ac5ce0ba5852f
 UNIT=/etc/systemd/system/setara.service
 CADDYFILE=/etc/caddy/Caddyfile
 MARK='# Written by deploy/install.sh of Setara.'
@@ -152,10 +156,7 @@ install_tools() {
   step 'Node 26 dan PostgreSQL 18 (beberapa menit)'
   mamba=micromamba
   if ! has micromamba; then
-    platform=linux-$(uname -m | sed 's/x86_64/64/')
-    curl -fsSL "https://micro.mamba.pm/api/micromamba/$platform/latest" -o "$work/micromamba.tar.bz2" ||
-      fail 'micromamba tidak bisa diunduh.' 'Periksa sambungan internet, atau pasang sendiri (https://mamba.readthedocs.io), lalu ulangi.'
-    tar -xjf "$work/micromamba.tar.bz2" -C "$work" bin/micromamba
+    download_micromamba
     mamba=$work/bin/micromamba
   fi
   # An environment can't be moved, so a link to it appears once it is complete.
@@ -163,6 +164,22 @@ install_tools() {
   # shellcheck disable=SC2086 # a list of words
   MAMBA_ROOT_PREFIX=$work/mamba "$mamba" create --yes --quiet -p "$TOOLS.isi" --override-channels -c conda-forge $WANTED </dev/null
   ln -sfn "$TOOLS.isi" "$TOOLS"
+}
+
+download_micromamba() {
+  by_hand='pasang micromamba sendiri di /usr/local/bin (https://mamba.readthedocs.io), lalu ulangi.'
+  case $(uname -m) in
+    x86_64) platform=linux-64 digest=$MAMBA_SHA256_X86_64 ;;
+    aarch64) platform=linux-aarch64 digest=$MAMBA_SHA256_AARCH64 ;;
+    *) fail "Pemasang tidak mengenal micromamba untuk prosesor $(uname -m)." "Silakan $by_hand" ;;
+  esac
+  archive=$work/micromamba.tar.bz2
+  curl -fsSL "https://micro.mamba.pm/api/micromamba/$platform/$MAMBA_VERSION" -o "$archive" ||
+    fail 'micromamba tidak bisa diunduh.' "Periksa sambungan internet, atau $by_hand"
+  [ "$(sha256sum <"$archive")" = "$digest  -" ] ||
+    fail "Unduhan micromamba $MAMBA_VERSION tidak cocok dengan SHA-256 yang dikenal, jadi tidak dibuka dan tidak dijalankan." \
+      "Coba lagi lewat jaringan lain. Bila tetap, $by_hand"
+  tar -xjf "$archive" -C "$work" --no-same-owner bin/micromamba
 }
 
 # Both a checkout and an opened package are installed as a package, the way `setara perbarui` installs the next one.
