@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
-import { spawnSync } from 'node:child_process'
+import { spawn, spawnSync } from 'node:child_process'
+import { once } from 'node:events'
 import {
   cpSync,
   existsSync,
@@ -12,6 +13,7 @@ import {
 } from 'node:fs'
 import { basename, join } from 'node:path'
 import { after, before, test, type TestContext } from 'node:test'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { createCadangan, type Cadangan, nameCadangan } from '../src/platform/cadangan/create-cadangan.ts'
 import { createRecoveryKey, readRecipient, readRecoveryKey } from '../src/platform/cadangan/recovery-key.ts'
 import { openPair, restoreCadangan } from '../src/platform/cadangan/restore-cadangan.ts'
@@ -32,6 +34,7 @@ import { readConfig } from '../src/main/settings/config.ts'
 import { runNight } from './support/operation/backup-jobs.ts'
 import { NO_RCLONE } from './support/operation/sftp.ts'
 import { fetchCadangan } from '../src/platform/cadangan/fetch-cadangan.ts'
+import { refuseTrashingDestination } from '../src/platform/cadangan/refuse-trash.ts'
 import { judgeCopy } from '../src/main/status/judge-backups.ts'
 import { readRecords } from '../src/main/status/read-records.ts'
 import { createCase } from './support/cases.ts'
@@ -295,6 +298,60 @@ test('copies delete only this register’s old keys, and each paper finds its ow
 
   await copy(to)
   assert.deepEqual(listLeft(), ['recentKeys', 'oldData', 'notOurs'])
+})
+
+/** Kills rclone while it writes a file. Returns the name under which this version of rclone leaves it. */
+async function interruptCopy(dir: string, name: string): Promise<string> {
+  const source = join(old, 'besar')
+  const known = readdirSync(dir)
+  writeFileSync(source, Buffer.alloc(2 ** 20))
+  const child = spawn('rclone', ['copyto', '--bwlimit=1k', source, join(dir, name)], { stdio: 'ignore' })
+  const closed = once(child, 'close')
+  const findLeft = () => readdirSync(dir).find((one) => !known.includes(one))
+  while (!findLeft() && child.exitCode === null) await sleep(20)
+  child.kill('SIGKILL')
+  await closed
+  return findLeft() ?? assert.fail('rclone wrote nothing')
+}
+
+test('what a killed rclone has left is never restored, and the next copy deletes it', {
+  skip: NO_RCLONE,
+}, async () => {
+  const [home, remote, fresh] = [freshHome(), freshHome(), freshHome()]
+  homes.push(home, remote, fresh)
+  const to = { data: `:local:${remote}/data`, kunci: `:local:${remote}/kunci` }
+  await openCopier(home)(to)
+  const [own = ''] = readdirSync(join(remote, 'kunci'))
+  const now = new Date().toISOString()
+  const left: string[] = []
+  const notOurs: string[] = []
+  for (const isi of ['data', 'kunci'] as const) {
+    const [dir, name] = [join(remote, isi, own), nameCadangan(now, isi)]
+    left.push(join(dir, await interruptCopy(dir, `${name}.sebagian`)))
+    // as rclone 1.63 and 1.73 name them, and as a move that has to copy would
+    for (const end of ['.sebagian.zimajub5.partial', '.sebagian.e3b7ca8b.partial', '.e3b7ca8b.partial'])
+      left.push(join(dir, name + end))
+    notOurs.push(join(dir, 'catatan.txt.e3b7ca8b.partial'), join(dir, `${name}.salinan`))
+  }
+  for (const path of [...left, ...notOurs]) writeFileSync(path, '', { flag: 'a' })
+  assert.ok(await openPair(await fetchCadangan(fresh, [to.kunci, to.data], identity, fresh), identity))
+  await openCopier(home)(to)
+  assert.deepEqual([...left, ...notOurs].filter(existsSync), notOurs)
+})
+
+test('keys may go only where rclone deletes them past the trash', { skip: NO_RCLONE }, async () => {
+  const home = freshHome()
+  homes.push(home)
+  const remotes = { 'awan desa': 'pcloud', awan: 'drive', satu: 'onedrive', pcloud: 'sftp' }
+  const sections = Object.entries(remotes).map(([name, type]) => `[${name}]\ntype = ${type}\n`)
+  writeFileSync(join(home, 'rclone.conf'), sections.join(''))
+  const check = (destination: string) => refuseTrashingDestination(home, destination)
+  for (const refused of ['awan desa:kunci', 'awan desa,root_folder_id=1:', ':pcloud,password=rahasia:kunci'])
+    await assert.rejects(check(refused), /Tujuan kunci ini \(pcloud\) menyimpan kunci lama di tempat sampah/)
+  for (const taken of ['awan:kunci', 'pcloud:kunci', 'tiada:kunci', '/media/pcloud', '']) await check(taken)
+  const { stdout } = spawnSync('rclone', ['help', 'backend', 'onedrive'], { encoding: 'utf8' })
+  if (stdout.includes('--onedrive-hard-delete')) await check('satu:kunci')
+  else await assert.rejects(check('satu:kunci'), /\(onedrive\)/)
 })
 
 test('the backup before an upgrade stays here and off the machine, while others of its day go', {

@@ -19,6 +19,8 @@ import { findSurplusData, KEEP_ALL_MS } from './thin-out.ts'
 /** Not the lock of backups, which a slow destination must not hold up. */
 const COPY_LOCK = 5_374_176
 const ID_CHARACTERS = 12
+/** From 1.63 on, rclone adds this to a name while it writes, and a killed one leaves the file. */
+const PARTIAL = /\.\w+\.partial$/
 
 /**
  * Copies the newest backup to both destinations, reads it back, and records what came of it. Returns where the files
@@ -62,7 +64,7 @@ async function copyPair(plan: BackupPlan, destinations: BackupFolders, pair: Sto
   const own = nameOwnFolder(plan.keyDir)
   const folders = { data: joinRemote(destinations.data, own), kunci: joinRemote(destinations.kunci, own) }
   // what a copy to a full destination has left would keep it full
-  await deleteOld(home, folders.data, 'data', () => [])
+  for (const isi of ['data', 'kunci'] as const) await deleteOld(home, folders[isi], isi, () => [])
   // the keys first, since no data can be read without keys that are as new
   const kunci = await copyFile(home, pair.kunci.path, folders.kunci)
   const data = await copyFile(home, pair.data.path, folders.data)
@@ -136,9 +138,9 @@ async function deleteOld(
   selectOld: (moments: string[]) => string[],
 ): Promise<void> {
   const files = (await listRemoteFiles(home, folder, 1)).flatMap((name) => {
-    const isDraft = name.endsWith(DRAFT)
-    const read = readStoredName(isDraft ? name.slice(0, -DRAFT.length) : name)
-    return read?.isi === isi ? { name, isDraft, per: read.per } : []
+    const finished = name.replace(PARTIAL, '').replace(DRAFT, '')
+    const read = readStoredName(finished)
+    return read?.isi === isi ? { name, isDraft: name !== finished, per: read.per } : []
   })
   const old = selectOld(files.filter(({ isDraft }) => !isDraft).map(({ per }) => per))
   for (const { name, isDraft, per } of files)

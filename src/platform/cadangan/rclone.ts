@@ -27,6 +27,10 @@ const BYPASS_TRASH = {
   RCLONE_SUGARSYNC_HARD_DELETE: 'true',
   RCLONE_YANDEX_HARD_DELETE: 'true',
   RCLONE_MEGA_HARD_DELETE: 'true',
+  RCLONE_ONEDRIVE_HARD_DELETE: 'true',
+  RCLONE_QUATRIX_HARD_DELETE: 'true',
+  RCLONE_DRIME_HARD_DELETE: 'true',
+  RCLONE_PIKPAK_USE_TRASH: 'false',
 }
 
 /** The service can read no home folder, so the remotes' logins may lie beside the register. */
