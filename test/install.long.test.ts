@@ -1,8 +1,16 @@
 import assert from 'node:assert/strict'
 import { spawn, spawnSync } from 'node:child_process'
-import { generateKeyPairSync } from 'node:crypto'
+import { createHash, generateKeyPairSync } from 'node:crypto'
 import { once } from 'node:events'
-import { copyFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import {
+  copyFileSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  writeFileSync,
+} from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { Readable } from 'node:stream'
 import { text as readText } from 'node:stream/consumers'
@@ -43,9 +51,9 @@ import { dropDatabase, openServer, within } from './support/server.ts'
 
 const home = freshHome()
 const elsewhere = freshHome()
-const [remote, farAway] = [freshHome(), freshHome()]
+const [remote, farAway, machines] = [freshHome(), freshHome(), freshHome()]
 after(async () => {
-  for (const folder of [home, elsewhere, remote, farAway]) await remove(folder)
+  for (const folder of [home, elsewhere, remote, farAway, machines]) await remove(folder)
 })
 /** What the operator wrote on paper. */
 let recoveryKey = ''
@@ -78,6 +86,78 @@ async function talk(
   assert.deepEqual(left, [], screen)
   return { code, screen }
 }
+
+/** A package whose micromamba makes an environment with an empty `node`, and says how it was called. */
+function packMicromamba(): Buffer {
+  const dir = mkdtempSync(join(machines, 'paket-'))
+  mkdirSync(join(dir, 'bin'))
+  const script = '#!/bin/sh\necho "micromamba $*"\nmkdir -p "$5/bin" && install /dev/null "$5/bin/node"\n'
+  writeFileSync(join(dir, 'bin', 'micromamba'), script, { mode: 0o755 })
+  return spawnSync('tar', ['-cjf', '-', '-C', dir, 'bin']).stdout
+}
+
+/**
+ * Runs only the installer's step that fetches Node and PostgreSQL, twice, in a folder that stands for a machine without
+ * micromamba. Its `curl` is a function that delivers `download`. `pins` replaces the installer's digests.
+ */
+function installTools(machine: { processor: string; download: Buffer; curlCode?: number; pins?: string }) {
+  const dir = mkdtempSync(join(machines, 'mesin-'))
+  mkdirSync(join(dir, 'work'))
+  writeFileSync(join(dir, 'download'), machine.download)
+  const installer = readFileSync(join(root, 'deploy', 'install.sh'), 'utf8')
+  const [steps, rest] = installer.split(/^main "\$@"$/m)
+  assert.equal(rest, '\n', 'or the whole installer would run')
+  const script = `${steps}
+    TOOLS=$PWD/alat work=$PWD/work ${machine.pins ?? ''}
+    has() { false; }
+    uname() { echo ${machine.processor}; }
+    curl() { echo "curl $2"; cp download "$4"; return ${machine.curlCode ?? 0}; }
+    install_tools
+    install_tools`
+  const { status, stdout, stderr } = spawnSync('sh', ['-c', script], { cwd: dir, encoding: 'utf8' })
+  return {
+    status,
+    stderr,
+    calls: stdout.replaceAll(dir, '').match(/^(curl|micromamba) .*/gm) ?? [],
+    isUnpacked: existsSync(join(dir, 'work', 'bin')),
+    made: readdirSync(dir).filter((name) => name.startsWith('alat')),
+  }
+}
+
+const sha256Of = (bytes: Buffer) => createHash('sha256').update(bytes).digest('hex')
+
+test('the installer runs the pinned micromamba of each processor, and only once', () => {
+  const download = packMicromamba()
+  for (const [processor, platform] of Object.entries({ x86_64: 'linux-64', aarch64: 'linux-aarch64' })) {
+    const pins = `MAMBA_SHA256_${processor.toUpperCase()}=${sha256Of(download)}`
+    const { status, stderr, calls, made } = installTools({ processor, download, pins })
+    assert.deepEqual([status, calls.length, made], [0, 2, ['alat', 'alat.isi']], stderr)
+    assert.match(calls[0] ?? '', RegExp(`^curl https://\\S+/${platform}/[\\d.]+$`))
+    assert.match(calls[1] ?? '', /^micromamba create .* --override-channels -c conda-forge nodejs=/)
+  }
+})
+
+test('the installer neither unpacks nor runs a micromamba that is another one, cut off, or not pinned', () => {
+  const download = packMicromamba()
+  const pinned = { processor: 'x86_64', download, pins: `MAMBA_SHA256_X86_64=${sha256Of(download)}` }
+  const mismatch = /^Unduhan micromamba .* tidak cocok dengan SHA-256/
+  const refused = [
+    [{ ...pinned, pins: '' }, mismatch],
+    [{ ...pinned, processor: 'aarch64' }, mismatch],
+    [{ ...pinned, download: download.subarray(0, -1) }, mismatch],
+    [{ ...pinned, download: Buffer.from('<h1>Masuk ke wifi desa</h1>') }, mismatch],
+    [{ ...pinned, download: Buffer.alloc(0) }, mismatch],
+    [{ ...pinned, curlCode: 18 }, /^micromamba tidak bisa diunduh/],
+    [{ ...pinned, processor: 'armv7l' }, /^Pemasang tidak mengenal micromamba untuk prosesor armv7l/],
+  ] as const
+  for (const [machine, why] of refused) {
+    const { status, stderr, calls, isUnpacked, made } = installTools(machine)
+    assert.match(stderr, why)
+    assert.match(stderr, /pasang micromamba sendiri/)
+    assert.deepEqual([status, isUnpacked, made], [1, false, []])
+    assert.doesNotMatch(calls.join('\n'), /^micromamba/m)
+  }
+})
 
 test('a real register is set up by answering questions; wrong answers are asked again', async () => {
   const { code, screen } = await talk(
@@ -340,7 +420,9 @@ async function copyOverSftp(first: string) {
   after(sftp.close)
   const copyTo = (data: string) =>
     runCommand(first, 'cadangkan', '--jauh', data, '--kunci-jauh', 'jauh:kunci')
-  writeFileSync(join(first, 'rclone.conf'), sftp.config)
+  writeFileSync(join(first, 'rclone.conf'), `${sftp.config}[awan]\ntype = pcloud\n`)
+  const trashing = await runCommand(first, 'cadangkan', '--jauh', 'jauh:data', '--kunci-jauh', 'awan:kunci')
+  assert.match(trashing.stderr, /kunci lama di tempat sampah/)
   assert.match((await copyTo('salah:data')).stderr, /Tujuan cadangan tidak bisa dipakai/)
   assert.equal(readSettings({ SETARA_DATA: first })['SETARA_CADANGAN_JAUH'], undefined)
   assert.match((await copyTo('jauh:data')).stdout, /Tersalin, dan sudah dibaca ulang/)
