@@ -13,6 +13,7 @@ import { openServer } from '../../assembly/setara.ts'
 import { openTerminal } from '../../adapters/terminal.ts'
 import { copyCadangan } from '../../../platform/cadangan/copy-cadangan.ts'
 import { isLocalDestination } from '../../../platform/cadangan/rclone.ts'
+import { refuseTrashingDestination } from '../../../platform/cadangan/refuse-trash.ts'
 import { formatSettings, writeSettings } from '../../settings/settings-file.ts'
 import { showRecoveryKey } from '../../install/first-backup.ts'
 
@@ -24,6 +25,8 @@ export async function run({ config, options, switches }: CommandInput): Promise<
       'Periksa SETARA_DATA. Untuk memasang atau memulihkan register: npm run setara -- server --pekerja',
     )
   const named = readNamedDestinations(config, options)
+  // a kept one goes on, since a register without copies is worse off
+  if (named && options['kunci-jauh'] !== undefined) await refuseTrashingDestination(config.data, named.kunci)
   if (switches.has('kunci-baru') || !hasRecipient(config.data)) await handOutRecoveryKey(config)
   const server = await openServer(config)
   try {
