@@ -45,14 +45,8 @@ const PAPER_KEY: SetupQuestion = {
 const RESTORE_TITLE = 'Pulihkan dari cadangan'
 const PATIENCE = 'Ini perlu sekitar satu menit. Biarkan halaman ini dan terminalnya terbuka.'
 
-/** `lost`: the folder of a register that this user had. */
-export function SetupChoicePage({
-  canRestore,
-  lost,
-}: {
-  canRestore: boolean
-  lost?: string | undefined
-}): VNode {
+/** `lost`: a sentence about a register that this user had. */
+export function SetupChoicePage({ canRestore, lost }: { canRestore: boolean; lost?: string }): VNode {
   const forms = SETUP_FORMS.map(({ name, title, about }) => ({
     href: `${FIRST_START}/${name}`,
     title,
@@ -65,11 +59,7 @@ export function SetupChoicePage({
   }
   return (
     <SetupFrame title="Memasang register">
-      {lost && (
-        <InsetText>
-          {`Register yang dahulu ada di ${lost} tidak ditemukan. Bila foldernya dipindah, jalankan Setara dari tempatnya yang baru. Bila hilang, pulihkan dari cadangan.`}
-        </InsetText>
-      )}
+      {lost && <InsetText>{lost}</InsetText>}
       <p class="govuk-body">Register ini untuk orang sungguhan.</p>
       {[...forms, ...(canRestore ? [restore] : [])].map(({ href, title, about }) => (
         <>

@@ -9,7 +9,7 @@ import { tellReady } from '../commands/operate/start-messages.ts'
 import { writeCommand } from '../commands/write-command.ts'
 import { listen } from '../server/server.ts'
 import { type Config, readConfig } from '../settings/config.ts'
-import { holdsRegister, isRegisterNamed, readRemembered } from '../settings/remembered-register.mjs'
+import { formatLostRegister, holdsRegister, isRegisterNamed } from '../settings/remembered-register.mjs'
 import { readSettings } from '../settings/settings-file.ts'
 import { addRestoreRoutes } from './first-restore.tsx'
 import { addSetupRoutes, FirstStartGate, sendSetupPage } from './first-start.tsx'
@@ -56,11 +56,10 @@ export async function serveFirstStart(
 }
 
 function addFirstStartRoutes(app: FastifyInstance, config: Config, gate: FirstStartGate): void {
-  const remembered = isRegisterNamed(process.env) ? undefined : readRemembered(process.env)
   addSetupRoutes(app, {
     config,
     gate,
-    choice: <SetupChoicePage canRestore lost={remembered} />,
+    choice: <SetupChoicePage canRestore lost={formatLostRegister(process.env)} />,
     async withRegister(install) {
       const setara = await openSetara(config)
       return install(setara).finally(() => setara.close())

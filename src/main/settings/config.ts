@@ -21,7 +21,7 @@ const SETTINGS = {
   data: textSetting(
     'SETARA_DATA',
     '.setara',
-    'Folder semua yang disimpan program: `pg/`, `kunci/`, `cetak/`; dan `program/`, tempat program buatan Anda sendiri.',
+    'Folder semua yang disimpan program: `pg/`, `kunci/`, `cetak/`; dan `program/`, tempat program buatan Anda sendiri. Bila tidak diisi dan di sini tidak ada register, dipakai [yang diingat](pasang.md#register-yang-mana).',
   ),
   database_url: addressSetting(
     'DATABASE_URL',

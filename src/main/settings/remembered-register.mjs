@@ -49,11 +49,21 @@ export function userDataFolder(env) {
 }
 
 /**
+ * What somebody must know before she makes a new register; '' if she has lost none.
+ * @param {Env} env
+ */
+export function formatLostRegister(env) {
+  const home = readRemembered(env)
+  if (!home || holdsRegister(home) || isRegisterNamed(env)) return ''
+  return `Register yang dahulu ada di ${home} tidak ditemukan. Bila foldernya dipindah, jalankan Setara dari tempatnya yang baru. Bila hilang, pulihkan dari cadangan.`
+}
+
+/**
  * The folder may be gone.
  * @param {Env} env
  * @returns {string | undefined}
  */
-export function readRemembered(env) {
+function readRemembered(env) {
   return existsSync(memoryFile(env)) ? readFileSync(memoryFile(env), 'utf8').trim() : undefined
 }
 
