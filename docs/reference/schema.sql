@@ -35,7 +35,7 @@ create table cadangan (
   waktu timestamptz default jam() not null,
   primary key (cadangan_id),
   check (((per is null) = (galat is not null))),
-  check ((jenis = any (array['dibuat', 'dicoba', 'dipulihkan', 'disalin']))) not valid
+  check ((jenis = any (array['dibuat', 'dicoba', 'dipulihkan', 'disalin', 'diunduh']))) not valid
 );
 grant select on cadangan to setara_nasional, setara_pekerja, setara_petugas;
 
