@@ -1,6 +1,7 @@
 import {
   createRecoveryKey,
   groupRecoveryKey,
+  mendLookAlikes,
   type RecoveryKey,
 } from '../../platform/cadangan/recovery-key.ts'
 import { runCadangan, writeRecipient } from '../../platform/cadangan/run-cadangan.ts'
@@ -33,7 +34,7 @@ export async function showRecoveryKey(home: string, { ask }: Terminal): Promise<
 }
 
 export function requireLastGroup(key: RecoveryKey, typed: string): void {
-  if (typed.toUpperCase() !== groupRecoveryKey(key).at(-1))
+  if (mendLookAlikes(typed) !== groupRecoveryKey(key).at(-1))
     throw new LaunchProblem('Belum sama.', 'Lihat ujung kunci di atas.')
 }
 

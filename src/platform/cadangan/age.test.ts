@@ -48,6 +48,9 @@ test('a recovery key is read as people type it, and a wrong letter is noticed', 
   const { rahasia, publik } = createRecoveryKey()
   const typed = readRecoveryKey(` ${rahasia.toLowerCase().replace(/(.{20})/g, '$1 \n')}`)
   assert.equal(typed && publicHalf(typed), publik)
+  const misread = rahasia.replace(/(?<=-1.*)[08L]/g, (one) => ({ 0: 'o', 8: 'B', L: '1' })[one] ?? one)
+  const handwritten = readRecoveryKey(misread)
+  assert.equal(handwritten && publicHalf(handwritten), publik)
   const anyByte = fc.uint8Array({ minLength: 1, maxLength: 40 })
   await fc.assert(
     fc.property(anyByte, fc.nat(), fc.constantFrom(...'qpzry9x8'), (bytes, at, letter) => {

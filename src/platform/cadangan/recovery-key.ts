@@ -33,8 +33,15 @@ export function publicHalf(identity: KeyObject): string {
 
 /** As people type it: in any case, with spaces and line breaks. Null when a letter is wrong or missing. */
 export function readRecoveryKey(text: string): KeyObject | null {
-  const bytes = fromBech32(PRIVATE, text.replace(/\s/g, ''))
+  const typed = text.replace(/\s/g, '')
+  const start = PRIVATE.length + 1
+  const bytes = fromBech32(PRIVATE, typed.slice(0, start) + mendLookAlikes(typed.slice(start)))
   return bytes?.length === 32 ? privateKeyOf(bytes) : null
+}
+
+/** A key has no O, B, I or 1, but in handwriting its 0, 8 and L look like them. */
+export function mendLookAlikes(letters: string): string {
+  return letters.toUpperCase().replaceAll('O', '0').replaceAll('B', '8').replace(/[I1]/g, 'L')
 }
 
 export function readRecipient(text: string): KeyObject | null {
