@@ -182,6 +182,7 @@ test('a real register is set up by answering questions; wrong answers are asked 
     ],
   )
   assert.equal(code, 0, screen)
+  assert.match(screen, /Cadangan pertama sudah dibuat/)
   assert.match(screen, /Terpasang\. Alamatnya: http:\/\/127\.0\.0\.1:8080/)
   assert.match(screen, /http:\/\/localhost:8080\/petugas\/undangan\/\S+/)
   assert.match(screen, /Jalankan: \S*SETARA_DATA=\S+ npm run setara -- server --pekerja/)
@@ -433,6 +434,11 @@ async function copyOverSftp(first: string) {
       const done = await runCommand(farAway, 'pulihkan', 'jauh:kunci', 'jauh:data', '--kunci', paper)
       assert.equal(done.code, 0, done.stderr)
       assert.ok(!existsSync(join(farAway, 'unduhan-cadangan')))
+      const kept = readSettings({ SETARA_DATA: farAway })
+      assert.deepEqual(
+        [kept.SETARA_CADANGAN_JAUH, kept.SETARA_CADANGAN_KUNCI_JAUH],
+        ['jauh:data', 'jauh:kunci'],
+      )
       return open(farAway)
     },
   }

@@ -84,7 +84,8 @@ async function importFamilies(count: number) {
 }
 
 async function untilHome(isReached: (text: string) => boolean) {
-  while (!isReached(await readHome())) await sri.page.waitForTimeout(200)
+  let text = await readHome()
+  while (!isReached(text)) text = await readHome()
 }
 
 async function comeBackAfter(days: number) {

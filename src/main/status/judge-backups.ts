@@ -17,7 +17,8 @@ export function judgeBackup(records: Records, folders: Folders, isOnlyMachine: b
   if (records.now.getTime() - good.waktu.getTime() > BACKUP_LATE_MS)
     findings.push(['bad', say('mesin.cadangan.tua')])
   findings.push(['good', say('mesin.berhasil', { kapan: formatTime(good.per) })])
-  const copiedAt = findLastGood(records, 'disalin')?.per?.getTime() ?? 0
+  const copies = [findLastGood(records, 'disalin'), findLastGood(records, 'diunduh')]
+  const copiedAt = Math.max(...copies.map((one) => one?.per?.getTime() ?? 0))
   if (good.satu_disk && records.now.getTime() - copiedAt > BACKUP_LATE_MS)
     findings.push(['warn', say('mesin.cadangan.satu_disk')])
   const { per, ukuran } = good

@@ -41,9 +41,9 @@ after(async () => {
   await testDb.close()
 })
 
-async function readHome(nama = 'agus'): Promise<string> {
+async function readHome(nama = 'agus', url = '/petugas'): Promise<string> {
   const headers = { authorization: `Bearer ${await tokenPetugas(whole, nama, 1)}` }
-  const { statusCode, body } = await app.inject({ url: '/petugas', headers })
+  const { statusCode, body } = await app.inject({ url, headers })
   assert.equal(statusCode, 200)
   return body.replace(/<[^>]*>/g, ' ').replace(/\s+/g, ' ')
 }
@@ -108,6 +108,15 @@ test('a backup is good while it is recent, on another disk, and still there', as
   assert.match(await readHome(), /Cadangan baik Terakhir berhasil .* Data di \S+cadangan \(disk /)
   rmSync(join(whole.config.data, 'cadangan-kunci'), { recursive: true })
   assert.match(await readHome(), /Cadangan periksa .*Z\.kunci tidak terlihat/)
+})
+
+test('an administrator has a task until a copy has left the machine', async () => {
+  const task = /belum pernah menyalin cadangan ke luar/
+  await backUp('1 hour', true)
+  assert.match(await readHome('agus', '/petugas/kantor'), task)
+  await recordOnly('disalin', '1 hour')
+  assert.doesNotMatch(await readHome('agus', '/petugas/kantor'), task)
+  await owner.query(`delete from cadangan where jenis = 'disalin'`)
 })
 
 test('a data file that has shrunk or gone is a fault', async () => {
