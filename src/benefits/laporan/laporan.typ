@@ -21,28 +21,29 @@
 #block(stroke: if isi.sementara { 1.2pt } else { 0.5pt }, inset: 6pt, width: 100%, strong(isi.keadaan))
 
 #let isNumber(sel) = sel.match(regex("^-?[0-9.]+$")) != none
-#let show-table(tabel) = {
+#let show-cell(sel) = table.cell(breakable: false, align: if isNumber(sel) { right } else { left }, sel)
+
+// `closing` stays on one page with the table's last row, because a footer does not break.
+#let show-table(tabel, closing: none) = {
   heading(level: 2, tabel.nama)
   if tabel.nama in isi.pengantar { block(sticky: true, text(size: 9.5pt, isi.pengantar.at(tabel.nama))) }
-  if tabel.baris.len() == 0 [Tidak ada yang tercatat.] else {
+  if tabel.baris.len() == 0 { block(breakable: false)[Tidak ada yang tercatat. #closing] } else {
     set text(size: if tabel.kolom.len() > 7 { 8.5pt } else { 9.5pt })
     table(
       stroke: 0.5pt,
       inset: 3.5pt,
       columns: tabel.kolom.map(((_, lebar)) => lebar * 1fr),
       table.header(..tabel.kolom.map(((nama, _)) => strong(nama))),
-      ..tabel.baris.flatten().map(sel => table.cell(breakable: false, align: if isNumber(sel) { right } else { left }, sel)),
+      ..if closing == none { tabel.baris.flatten().map(show-cell) } else {
+        let cell = table.cell(colspan: tabel.kolom.len(), stroke: (x: none, bottom: none), inset: 0pt, closing)
+        (..tabel.baris.slice(0, -1).flatten().map(show-cell), table.footer(repeat: false, ..tabel.baris.last().map(show-cell), cell))
+      },
     )
   }
 }
 
-#show-table(isi.tabel.first())
-#text(size: 9.5pt, isi.catatan.join(" "))
-#for tabel in isi.tabel.slice(1) { show-table(tabel) }
-
 #let signer(atas, jabatan) = [#atas \ #jabatan #v(1.8cm) (............................................................)]
-#v(1em)
-#block(breakable: false, width: 100%)[
+#let signatures = block(width: 100%, inset: (top: 0.5em))[
   #isi.keadaan
   #v(0.6em)
   #grid(
@@ -50,3 +51,18 @@
     [], signer([~], [Disusun oleh]), [], signer([Tanggal ........................................], isi.kepala), [],
   )
 ]
+
+#show-table(isi.tabel.first())
+#text(size: 9.5pt, isi.catatan.join(" "))
+#{
+  // Empty tables at the end go with the signatures, or they would be all that is signed on that page.
+  let others = isi.tabel.slice(1)
+  let last = range(others.len()).rev().find(at => at == 0 or others.at(at).baris.len() > 0)
+  for tabel in others.slice(0, last) { show-table(tabel) }
+  show-table(others.at(last), closing: {
+    set text(size: 10.5pt)
+    v(1em)
+    for tabel in others.slice(last + 1) { show-table(tabel) }
+    signatures
+  })
+}

@@ -33,9 +33,12 @@
   ]
   #uraian(isi.dasar)
   #align(center, block(sticky: true)[*MEMUTUSKAN:*])
-  #uraian(isi.putusan)
-  #align(right, block(width: 7cm, sticky: true, align(left)[Tanggal: #isi.tanggal]))
-  #tanda
+  #uraian(isi.putusan.slice(0, -1))
+  #block(breakable: false, above: 1em)[
+    #uraian(isi.putusan.slice(-1))
+    #align(right, block(width: 7cm, align(left)[Tanggal: #isi.tanggal]))
+    #tanda
+  ]
   #pagebreak()
 ]
 
@@ -56,9 +59,14 @@
 #table(
   columns: tabel.kolom.map(kolom => kolom.at(1) * 1fr),
   table.header(..tabel.kolom.map(kolom => kolom.at(0))),
-  ..tabel.baris.flatten(),
+  ..tabel.baris.slice(0, calc.max(0, tabel.baris.len() - 1)).flatten(),
+  // A footer does not break, so the signature never stands on a page without a name.
+  table.footer(
+    repeat: false,
+    ..tabel.baris.last(default: ()),
+    table.cell(colspan: tabel.kolom.len(), stroke: (x: none, bottom: none), inset: (x: 0pt, top: 1.2em))[
+      #isi.jumlah #isi.catatan
+      #tanda
+    ],
+  ),
 )
-
-#block(sticky: true)[#isi.jumlah #isi.catatan]
-
-#tanda
