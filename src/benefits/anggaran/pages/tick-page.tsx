@@ -122,7 +122,7 @@ async function showRows(
 /** Keeps what was typed, and passes over those who are marked as absent. */
 function tickAll(body: FormBody, rows: readonly TickRow[]): FormBody {
   const has = (name: string, key: string): boolean => [body[name] ?? []].flat().includes(key)
-  const ticked = rows.filter(({ key, isUsual }) => has('serah', key) || (isUsual && !has('tidak', key)))
+  const ticked = rows.filter(({ key, isUsual }) => !has('tidak', key) && (isUsual || has('serah', key)))
   return { ...body, serah: ticked.map(({ key }) => key) }
 }
 
@@ -194,13 +194,14 @@ function Row({ row, typed, isOpen }: { row: TickRow; typed: Typed; isOpen: boole
   return (
     <li>
       <label class="pilih">
-        <input type="checkbox" name="serah" value={key} checked={has('serah')} /> <NameText {...row} />
+        <input type="checkbox" name="serah" value={key} checked={has('serah')} data-lawan="tidak" />{' '}
+        <NameText {...row} />
       </label>
       {error && <strong class="galat">{sayFault(error)}</strong>}
       <details open={isOpen || has('tidak') || collector !== ''}>
         <summary>{say('salur.lain')}</summary>
         <label class="pilih">
-          <input type="checkbox" name="tidak" value={key} checked={has('tidak')} />{' '}
+          <input type="checkbox" name="tidak" value={key} checked={has('tidak')} data-lawan="serah" />{' '}
           {say('hasil_tunai.tidak_diambil')}
         </label>
         <label for={field}>{say('nama_pengambil')}</label>

@@ -111,11 +111,19 @@ interface FormTick {
   said: Said
 }
 
-/** "Not collected" counts also beside a tick, which "tick all" may have set. */
+/** Problem masukan.tidak_sah for a row that says both that it was received and that it was not. */
 function readForm(body: FormBody): FormTick[] {
   const keysOf = (name: string): string[] => [body[name] ?? []].flat().map(String)
   const collectorOf = (key: string): string => String(body[COLLECTOR + key] ?? '').trim()
   const absent = new Set(keysOf('tidak'))
+  const both = keysOf('serah').filter((key) => absent.has(key))
+  if (both.length > 0)
+    throw new Problem(
+      'masukan.tidak_sah',
+      {},
+      undefined,
+      Object.fromEntries(both.map((key) => [key, 'galat.tunai_keduanya'])),
+    )
   const keys = absent.union(new Set(keysOf('serah')))
   for (const name of Object.keys(body).filter((one) => one.startsWith(COLLECTOR))) {
     const key = name.slice(COLLECTOR.length)
