@@ -3,12 +3,14 @@ import type { Act } from '../../platform/audit/act.ts'
 import { openSubjectKeys } from '../../platform/keys/keys-store.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { holderOfNama, listAllLines, type Nama } from '../../core/kepesertaan/keputusan.ts'
-import { type Rekening, sealRekening } from '../../core/kepesertaan/open-payees.ts'
+import type { KriteriaBlt } from '../../core/kepesertaan/kriteria-blt.ts'
+import { type Rekening, sealKriteria, sealRekening } from '../../core/kepesertaan/open-payees.ts'
 import { findAkarBulk } from '../../core/penduduk/merged-store.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { Uuid } from '../../core/perkara/fields.ts'
 import { insertDraft, recordAbout } from './draft-store.ts'
 import { findNameable, findUnjudged, type Resident } from './find-people.ts'
+import { hasKriteria, KRITERIA_FIELD } from './kriteria/say-kriteria.ts'
 import { lockDraft, OWNERS, refuse, type State } from './own-anggaran.ts'
 
 export const MOST_ADDED = 1000
@@ -23,13 +25,17 @@ export interface Wanted {
   individu_id: string
   nilai?: number | undefined
   rekening?: Rekening | null
+  kriteria?: KriteriaBlt | undefined
   /** Whom they replace. While that place runs, both would be paid. */
   first?: Resident | undefined
 }
 
 export type Refusal = 'tidak_ada' | 'meninggal' | 'sudah_ada' | 'ganda' | 'pengganti'
 
-/** Adds people to the draft, for a family each as its payee. Who is on the list already stays as they are. Problem masukan.tidak_sah. */
+/**
+ * Adds people to the draft, for a family each as its payee. `kriteria_blt` holds for all of them. Who is on the list already stays
+ * as they are. Problem masukan.tidak_sah.
+ */
 export const addPenerima = defineOfficeAct('anggaran', 'addPenerima', {
   isFromRow: true,
   correction: { by: 'dropPenerima' },
@@ -38,9 +44,10 @@ export const addPenerima = defineOfficeAct('anggaran', 'addPenerima', {
     anggaran_id: Uuid,
     calon_dipilih: Type.Array(Uuid, { minItems: 1, maxItems: MOST_ADDED }),
     mulai_tahap: Type.Optional(NomorTahap),
+    ...KRITERIA_FIELD,
   },
   async run(act, input) {
-    const wanted = input.calon_dipilih.map((individu_id) => ({ individu_id }))
+    const wanted = input.calon_dipilih.map((individu_id) => ({ individu_id, kriteria: input.kriteria_blt }))
     const refused = (await addNames(act, input, wanted)).find(
       (why) => typeof why === 'string' && why !== 'sudah_ada',
     )
@@ -72,9 +79,15 @@ export interface LeftOut {
   rival_id: string | undefined
 }
 
-/** Whom `addPenerima` would refuse or pass over. Stores nothing. */
-export async function findLeftOut(act: Act, sent: Sent, ids: readonly string[]): Promise<LeftOut[]> {
+/** Whom these calls of `addPenerima`, about one programme and round, would refuse or pass over. Stores nothing. */
+export async function findLeftOut(
+  act: Act,
+  sent: Sent,
+  calls: readonly { peristiwa_id: string; calon_dipilih: readonly string[] }[],
+): Promise<LeftOut[]> {
   const state = await lockDraft(act, sent.anggaran_id)
+  const stored = new Set(state.draft.map(({ nama_id }) => nama_id))
+  const ids = calls.flatMap((call) => call.calon_dipilih.filter((_, at) => !stored.has(namaIdOf(call, at))))
   const wanted = ids.map((individu_id) => ({ individu_id }))
   const judged = await judgeNames(act, state, sent, wanted)
   const refused = ids.flatMap((individu_id, at) => {
@@ -121,7 +134,7 @@ export async function judgeNames(
   const unjudged = await findUnjudged(act, anggaran, [...people.values()])
   const again = new Map(draft.map((one) => [one.nama_id, one]))
   return wanted.map((one, at) => {
-    const nama_id = uuidFrom(sent.peristiwa_id, String(at))
+    const nama_id = namaIdOf(sent, at)
     const person = people.get(one.individu_id)
     if (!person || !keys.has(person.individu_id)) return 'tidak_ada'
     if (person.status_hidup !== 'hidup')
@@ -134,16 +147,22 @@ export async function judgeNames(
   })
 }
 
+/** The same when a call is sent again. */
+function namaIdOf({ peristiwa_id }: Pick<Sent, 'peristiwa_id'>, at: number): string {
+  return uuidFrom(peristiwa_id, String(at))
+}
+
 /** A row that has no end of its own holds until the programme's last round. */
 export const LAST_ROUND = 12
 
-/** A new place in all rounds. The payee's key must be open. */
+/** A new place in all rounds. The payee's key must be open. Problem masukan.tidak_sah. */
 export function describeNama(
   act: Act,
   { anggaran }: State,
   person: Resident,
-  { nilai, rekening }: Omit<Wanted, 'individu_id'>,
+  { nilai, rekening, kriteria }: Omit<Wanted, 'individu_id'>,
 ): Omit<Nama, 'nama_id'> {
+  if (kriteria && !hasKriteria(anggaran)) throw refuse('kriteria_blt', 'galat.kriteria_blt')
   const { anggaran_id, kode_kabkota } = anggaran
   const { individu_id, keluarga_id, kode_desa, versi } = person
   return {
@@ -159,6 +178,7 @@ export function describeNama(
     sampai_tahap: LAST_ROUND,
     berjalan: true,
     rekening_enc: rekening ? sealRekening(act, { anggaran_id, individu_id }, rekening) : null,
+    kriteria_enc: kriteria ? sealKriteria(act, { anggaran_id, individu_id }, kriteria) : null,
     kode_desa,
     kode_kabkota,
   }

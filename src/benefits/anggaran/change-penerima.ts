@@ -2,6 +2,7 @@ import { Type } from 'typebox'
 import type { Act } from '../../platform/audit/act.ts'
 import { getSubjectKey } from '../../platform/keys/keys-store.ts'
 import { holderOfNama, listAllLines, type Nama } from '../../core/kepesertaan/keputusan.ts'
+import { openKriteria } from '../../core/kepesertaan/open-payees.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { Uuid } from '../../core/perkara/fields.ts'
 import {
@@ -16,6 +17,7 @@ import {
 import { Nilai } from './create-anggaran.ts'
 import { deleteDraft, insertDraft, recordAbout } from './draft-store.ts'
 import { findNameable, findUnjudged } from './find-people.ts'
+import { KRITERIA_FIELD } from './kriteria/say-kriteria.ts'
 import { aboutAnggaran } from './look-anggaran.ts'
 import { lockDraft, OWNERS, refuse, type State } from './own-anggaran.ts'
 
@@ -24,8 +26,8 @@ const PLACE = { anggaran_id: Uuid, tercantum_id: Uuid }
 const ROUNDS = { mulai_tahap: Type.Optional(NomorTahap), sampai_tahap: Type.Optional(NomorTahap) }
 
 /**
- * Gives a place another payee, amount or account. A name of the draft is corrected; for a signed one the draft gets an amendment. An
- * account never passes to another payee. Problem masukan.tidak_sah.
+ * Gives a place another payee, amount, account or criterion. A name of the draft is corrected; for a signed one the draft gets an
+ * amendment. An account or a criterion never passes to another payee. Problem masukan.tidak_sah.
  */
 export const changePenerima = defineOfficeAct('anggaran', 'changePenerima', {
   isFromRow: true,
@@ -38,6 +40,7 @@ export const changePenerima = defineOfficeAct('anggaran', 'changePenerima', {
     ...ROUNDS,
     nilai_penerima: Type.Optional(Nilai),
     ...REKENING,
+    ...KRITERIA_FIELD,
   },
   async run(act, input) {
     const state = await lockDraft(act, input.anggaran_id)
@@ -59,11 +62,14 @@ export const changePenerima = defineOfficeAct('anggaran', 'changePenerima', {
     if (taken.has(holderOfNama(anggaran, payee)) || taken.has(payee.individu_id))
       throw refuse(field, 'galat.calon_sudah_ada')
     const rekening = readRekening(input)
-    if (isSame && !rekening && !input.nilai_penerima && drafted.length === 0)
+    const kept = isSame ? openKriteria(act, old) : null
+    const kriteria = input.kriteria_blt === kept ? undefined : input.kriteria_blt
+    if (isSame && !rekening && !input.nilai_penerima && !kriteria && drafted.length === 0)
       throw refuse('calon_id', 'galat.tanpa_ubahan')
     const made = describeNama(act, state, payee, {
       nilai: input.nilai_penerima ?? old.nilai ?? undefined,
       rekening,
+      kriteria,
     })
     const rekening_enc = made.rekening_enc ?? (isSame ? old.rekening_enc : null)
     await replaceRow(act, state, drafted, {
@@ -72,6 +78,7 @@ export const changePenerima = defineOfficeAct('anggaran', 'changePenerima', {
       nama_id: input.peristiwa_id,
       ganti_id,
       rekening_enc,
+      kriteria_enc: made.kriteria_enc ?? (isSame ? old.kriteria_enc : null),
     })
   },
 })
@@ -91,6 +98,7 @@ export const endPenerima = defineOfficeAct('anggaran', 'endPenerima', {
       sk_id: null,
       petugas_id: act.actor.petugas_id ?? '',
       rekening_enc: null,
+      kriteria_enc: null,
     }
     const drafted = state.draft.filter((one) => one.ganti_id === ganti_id)
     await replaceRow(act, state, drafted, { ...old, ...rounds, ...own, ganti_id, berjalan: false })

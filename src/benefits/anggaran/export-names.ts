@@ -4,7 +4,7 @@ import { sumBy } from '../../platform/lib/sum.ts'
 import { defineExport } from '../../core/export/define-export.ts'
 import { findAnggaran } from '../../core/kepesertaan/anggaran.ts'
 import type { Nama } from '../../core/kepesertaan/keputusan.ts'
-import { type Payee, openPayees } from '../../core/kepesertaan/open-payees.ts'
+import { formatPayeeName, type Payee, openPayees } from '../../core/kepesertaan/open-payees.ts'
 import { KodeProgram } from '../../core/perkara/fields.ts'
 import { programAddress } from '../program/public.ts'
 import { OWNERS, getState, isOwner } from './own-anggaran.ts'
@@ -45,14 +45,14 @@ export const exportNames = defineExport('anggaran_penerima', {
     const cards = await findNoKkBulk(act, [...people.keys()])
     const { compare } = new Intl.Collator('id')
     const rows = [...people]
-      .toSorted(([, a], [, b]) => compare(a.fakta.nama_lengkap, b.fakta.nama_lengkap))
-      .map(([individu_id, { fakta, rekening, kode_desa }]) => {
+      .toSorted(([, a], [, b]) => compare(a.shown.nama_lengkap, b.shown.nama_lengkap))
+      .map(([individu_id, { fakta, shown, rekening, kode_desa }]) => {
         const own = rounds.get(individu_id) ?? []
         const cells = [
-          fakta.nama_lengkap,
-          fakta.nik,
+          formatPayeeName({ fakta, shown }),
+          shown.nik,
           wilayah.nama(kode_desa),
-          fakta.alamat,
+          shown.alamat,
           rekening?.bank ?? null,
           rekening?.nomor ?? null,
           ...own.map(({ text }) => text),

@@ -21,6 +21,8 @@ import { answerSampel } from './sampel/answer-sampel.ts'
 import { drawRecipients } from './sampel/draw-recipients.ts'
 import { cashSampleWork } from './sampel/sampel-store.ts'
 import { EVENT_AID_WORK } from './kejadian/event-work.ts'
+import { exportMonitoring } from './kriteria/export-monitoring.ts'
+import { INVITATION_EXPORTS } from './papers/export-invitations.ts'
 import { grantKejadian } from './kejadian/grant-kejadian.ts'
 
 export const feature: Feature<unknown, { office: PageDeps }> = {
@@ -48,7 +50,14 @@ export const feature: Feature<unknown, { office: PageDeps }> = {
     answerSampel,
   ],
   choices: CHOICES,
-  exports: [...KEPUTUSAN_EXPORTS, exportBank, exportTandaTerima, exportNames],
+  exports: [
+    ...KEPUTUSAN_EXPORTS,
+    exportBank,
+    exportTandaTerima,
+    exportNames,
+    exportMonitoring,
+    ...INVITATION_EXPORTS,
+  ],
   work: [...ANGGARAN_WORK, cashSampleWork, EVENT_AID_WORK],
   jobs: (deps, sistem) => ({
     'pembayaran.sampel': {

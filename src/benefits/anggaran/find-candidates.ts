@@ -9,6 +9,7 @@ import { findTaken, LAST_ROUND } from './add-penerima.ts'
 import { checkPeople, compareDraft } from './checks/check-people.ts'
 import { askRules, type Judged } from './find-doubts.ts'
 import { findNameable, findResidents, IS_OFFERED, type Resident } from './find-people.ts'
+import { findKriteriaSigns, type KriteriaSign } from './kriteria/find-signs.ts'
 import type { State } from './own-anggaran.ts'
 import { findSuggestingRules } from './suggesting-rules.ts'
 
@@ -45,16 +46,17 @@ export async function findCandidates(
   if (anggaran.kode_desa === null || anggaran.mendadak) return []
   const mulai_tahap = Math.min(opened.length + 1, anggaran.jumlah_tahap)
   const taken = await findTaken(act, state, { mulai_tahap, sampai_tahap: LAST_ROUND })
-  const byHolder = Map.groupBy(await findResidents(act, anggaran, IS_OFFERED), (one) =>
-    holderOfNama(anggaran, one),
-  )
+  const residents = await findResidents(act, anggaran, IS_OFFERED)
+  const byHolder = Map.groupBy(residents, (one) => holderOfNama(anggaran, one))
   const free = [...byHolder].flatMap(([holder, people]) => (taken.has(holder) ? [] : people.slice(0, 1)))
   const judged = await askRules(act, anggaran, free)
   const rules = findSuggestingRules(anggaran.aturan)
+  const signsOf = await findKriteriaSigns(act, anggaran, residents)
   const ranked = free
     .map((person) => {
       const own = judged.get(holderOfNama(anggaran, person))
-      return { ...person, keys: rankOf(rules, own), reasons: [sayReason(act, rules, own)] }
+      const signs = signsOf.get(person.keluarga_id) ?? []
+      return { ...person, keys: rankOf(rules, own, signs), reasons: [sayReason(act, rules, own, signs)] }
     })
     .toSorted((a, b) => a.keys.map((key, at) => key - (b.keys[at] ?? 0)).find(Boolean) ?? 0)
   return takeUnflaggedFirst(act, state, ranked, most)
@@ -88,9 +90,14 @@ async function takeUnflaggedFirst(
   return [...clear, ...flagged].slice(0, most)
 }
 
-/** The answer and the facts that rank, as far as a village may read them: no health, and nothing that was confided at a visit. */
-function sayReason({ actor }: Act, rules: Program | null, judged: Judged | undefined): string {
-  if (!rules) return say('anggaran.alasan.tanpa_aturan')
+/** The answer and the facts that rank, as far as a village may read them: nothing that was confided at a visit. */
+function sayReason(
+  { actor }: Act,
+  rules: Program | null,
+  judged: Judged | undefined,
+  signs: readonly KriteriaSign[],
+): string {
+  if (!rules && signs.length === 0) return say('anggaran.alasan.tanpa_aturan')
   const facts = judged?.keluarga ?? {}
   const told: Readonly<Record<string, string | number>> = {
     desil: [facts['desil'], facts['desil_sampai']].filter(Boolean).join('-'),
@@ -98,21 +105,22 @@ function sayReason({ actor }: Act, rules: Program | null, judged: Judged | undef
     bulan_menunggu: Number(facts['bulan_menunggu']),
     jumlah_anggota: Number(facts['jumlah_anggota']),
   }
-  const names = rules.urutan.flatMap(({ key }) => (key.kind === 'fact' ? key.ref.name : []))
+  const names = (rules?.urutan ?? []).flatMap(({ key }) => (key.kind === 'fact' ? key.ref.name : []))
   const reasons = [
     ...(judged?.jawaban === 'ya' ? [say('anggaran.alasan.syarat')] : []),
     ...names.flatMap((name) => (told[name] ? say([`anggaran.alasan.${name}`], { nilai: told[name] }) : [])),
+    ...signs.map((sign) => say(`anggaran.alasan.${sign}`)),
   ]
   return reasons.length > 0
     ? say('anggaran.alasan', { kata: reasons.join(', ') })
     : say('anggaran.alasan.tanpa_data')
 }
 
-/** Lower is earlier: by the answer, then by those of the file's keys that are a fact of the family. */
-function rankOf(rules: Program | null, judged: Judged | undefined): number[] {
+/** Lower is earlier: by the answer, without a decile by the criteria, then by those of the file's keys that are a fact of the family. */
+function rankOf(rules: Program | null, judged: Judged | undefined, signs: readonly KriteriaSign[]): number[] {
   const keys = (rules?.urutan ?? []).map(({ key, arah, belum }) => {
     const value = key.kind === 'fact' ? Number(judged?.keluarga[key.ref.name] ?? belum) : 0
     return arah === 'naik' ? value : -value
   })
-  return [ANSWERS.indexOf(judged?.jawaban ?? 'belum'), ...keys]
+  return [ANSWERS.indexOf(judged?.jawaban ?? 'belum'), judged?.keluarga['desil'] ? 0 : -signs.length, ...keys]
 }

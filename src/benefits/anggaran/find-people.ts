@@ -17,6 +17,7 @@ export interface Resident {
   tanggal_lahir: string | null
   isSealed: boolean
   hasNik: boolean
+  isWomanHead: boolean
 }
 
 /** The people of the programme's region that this session sees, heads of families first. `which`: a condition on `i` and `a`. */
@@ -30,7 +31,8 @@ export async function findResidents(
   const { rows } = await sql<Resident>`
     select i.individu_id, case when i.protection_level = 'tersegel' and k.segel < 2 then i.individu_id
         else coalesce(a.keluarga_id, i.individu_id) end as keluarga_id, i.kode_desa, i.versi, i.status_hidup,
-      i.tanggal_lahir, i.protection_level = 'tersegel' as "isSealed", i.nik_bi is not null as "hasNik"
+      i.tanggal_lahir, i.protection_level = 'tersegel' as "isSealed", i.nik_bi is not null as "hasNik",
+      coalesce(a.hubungan_keluarga = 1 and i.jenis_kelamin = 'P', false) as "isWomanHead"
     from individu i
     left join (select * from anggota_keluarga where kode_kabkota = ${kode_kabkota} and sampai is null) a
       on a.individu_id = i.individu_id and a.kode_kabkota = i.kode_kabkota

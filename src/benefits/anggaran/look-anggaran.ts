@@ -29,6 +29,9 @@ import { addPeriode, periodeOf } from '../../core/periode/wib.ts'
 import { listUnggahan } from '../../core/perkara/unggahan/unggahan-store.ts'
 import { getShownState } from './pages/shown-state.ts'
 import { isExample } from '../../core/aturan/example.ts'
+import { openPayees } from '../../core/kepesertaan/open-payees.ts'
+import { hasKriteria } from './kriteria/say-kriteria.ts'
+import { recordShown } from './pages/read-names.ts'
 import { findHighestDesil, formatDesilRules } from './suggesting-rules.ts'
 
 /** BLT Dana Desa may be paid for so many months at once (Permendesa 16/2025, as villages quote it). */
@@ -107,6 +110,8 @@ export const aboutAnggaran: LookAbout = async (act, typed, tindakan) => {
   }
   const back = { href: namesAddress(anggaran.program), text: anggaran.nama }
   const about = { title: anggaran.nama, sections: [], beside: [], links: [], presets: [], values, back }
+  if (tindakan === 'changePenerima' && !hasKriteria(anggaran))
+    return { ...about, chosen: { kriteria_blt: '' } }
   if (tindakan !== 'recordKeputusan') return about
   const idle = [
     ...(anggaran.kode_desa ? [] : ['tanggal_musdes']),
@@ -226,7 +231,7 @@ export const CHOICES: Readonly<Record<string, FindChoices>> = {
     if (!isOwner(act, state.anggaran) || !listNames(state).some(({ individu_id }) => individu_id === chosen))
       return []
     const [named] = await nameChoices(act, [...(await findNameable(act, state.anggaran, [chosen])).keys()])
-    return [named ?? { value: chosen, text: sayUnnamed(state.anggaran) }]
+    return [named ?? { value: chosen, text: await nameAbsent(act, state, chosen) }]
   }),
   /** The family's other members, and whoever was chosen on the page before. */
   calon_id: ofProgram(async (state, act, chosen, typed) => {
@@ -245,6 +250,15 @@ export async function listHeirs(act: Act, { anggaran }: State, old: Nama, chosen
     isOpen || act.actor.peran === 'operator_desa' ? await findResidents(act, anggaran, isRelative) : []
   const other = await findNameable(act, anggaran, isUuidText(chosen) ? [chosen] : [])
   return nameChoices(act, [...new Set([...other.keys(), ...relatives.map((one) => one.individu_id)])])
+}
+
+/** A payee whom no list of residents has. A village's own register still names a mover. */
+async function nameAbsent(act: Act, state: State, individu_id: string): Promise<string> {
+  const rows = listNames(state).filter((one) => one.individu_id === individu_id)
+  const payee = [...(await openPayees(act, state.anggaran, rows)).values()].at(-1)
+  if (!payee?.hasMoved) return sayUnnamed(state.anggaran)
+  await recordShown(act, state, [individu_id], [])
+  return payee.shown.nama_lengkap
 }
 
 function listNames({ signed, draft }: State): State['draft'] {

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs'
 import type { Act } from '../../platform/audit/act.ts'
 import { sumBy } from '../../platform/lib/sum.ts'
 import { kodeOf } from '../../platform/lib/uuid.ts'
+import { formatPayeeName } from '../../core/kepesertaan/open-payees.ts'
 import { describeOffice } from '../../core/export/letterhead.ts'
 import type { Content, Row } from '../../core/export/write-file.ts'
 import { findNeeds, type NeedsOf } from '../../core/penduduk/akomodasi/akomodasi-store.ts'
@@ -174,7 +175,7 @@ function formatRow(
   handover: readonly string[],
 ): Row {
   const [one] = row
-  const { fakta } = one.payee
+  const { payee } = one
   const rupiah = formatRupiah(sumBy(row, ({ jumlah }) => jumlah))
   const rounds = formatOwnRounds(anggaran, { dari, tahap }, row)
   const remarks = [
@@ -187,9 +188,9 @@ function formatRow(
   const amount = anggaran.barang ? `${times}${anggaran.barang} (${rupiah})` : rupiah
   const cells = [
     nomor,
-    fakta.nama_lengkap,
-    formatNikAndCard(fakta.nik, cards.get(one.signed.individu_id)),
-    isApart ? '' : (fakta.alamat ?? ''),
+    formatPayeeName(payee),
+    formatNikAndCard(payee, cards.get(one.signed.individu_id)),
+    isApart ? '' : (payee.shown.alamat ?? ''),
     isToPay(one) ? amount : '',
     remarks.filter(Boolean).join('. '),
     isToPay(one) && !isLook ? `${nomor}.` : '',

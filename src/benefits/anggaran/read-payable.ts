@@ -109,6 +109,11 @@ export function isDue({ standing, withheld }: Payable): boolean {
   return standing === 'due' && withheld === null
 }
 
+/** A village's own list keeps a mover's line once it is paid, but only the head's list may change it. */
+export function mayTick({ payee }: Pick<Payable, 'payee'>, isApart: boolean): boolean {
+  return isApart || !payee.hasMoved
+}
+
 /** For who `mayPay`. Writes no audit entry. */
 export async function readPayout(act: Act, state: State, asked: Asked): Promise<Payout> {
   const { anggaran } = state
@@ -127,7 +132,7 @@ export async function readPayout(act: Act, state: State, asked: Asked): Promise<
   const payees = await openPayees(
     act,
     anggaran,
-    [...new Set([...listed, ...ordered])],
+    [...new Set([...places.map(({ signed }) => rowOf(signed)), ...ordered])],
     asked.isApart ? [...apart] : [],
   )
   const { kuasa, withheld } = await findHandovers(act, anggaran, listed, asked.isApart)
@@ -138,7 +143,8 @@ export async function readPayout(act: Act, state: State, asked: Asked): Promise<
   const unnamed = new Set<string>()
   for (const place of places) {
     const { tahap, periode, holder_id, signed } = place
-    const [line, payee] = [lineOf(periode, holder_id), payees.get(rowOf(signed).nama_id)]
+    const line = lineOf(periode, holder_id)
+    const payee = selectPayee(payees.get(rowOf(signed).nama_id), line, asked)
     if (line && !payee && isAsked(asked, tahap) && line.outstanding > 0) unnamed.add(holder_id)
     if (!line || !payee || (!isAsked(asked, tahap) && !isCarried(line, SHORTFALLS))) continue
     const { account, ...sent } = sentOf(place)
@@ -158,13 +164,23 @@ export async function readPayout(act: Act, state: State, asked: Asked): Promise<
     })
   }
   const keyOf = ({ signed, payee, periode }: Payable): string =>
-    `${anggaran.kode_desa ?? signed.kode_desa} ${payee.fakta.nama_lengkap} ${signed.individu_id} ${periode}`
+    `${anggaran.kode_desa ?? signed.kode_desa} ${payee.shown.nama_lengkap} ${signed.individu_id} ${periode}`
   const { compare } = new Intl.Collator('id')
   lines.sort((a, b) => compare(keyOf(a), keyOf(b)))
   return {
     unnamed: unnamed.size,
     lines: anggaran.mendadak ? await listHandOuts(act, state, asked, lines) : lines,
   }
+}
+
+/** What is still owed to a mover is on the head's list alone. */
+function selectPayee(
+  payee: Payee | undefined,
+  line: Line | undefined,
+  { isApart }: Asked,
+): Payee | undefined {
+  const isPaid = line !== undefined && line.paid > 0 && line.outstanding === 0
+  return payee && (isPaid || mayTick({ payee }, isApart)) ? payee : undefined
 }
 
 async function listHandOuts(

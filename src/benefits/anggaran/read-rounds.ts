@@ -13,6 +13,7 @@ import {
   openBook,
   reconcile,
   schemeOf,
+  selectMovers,
   selectVisible,
 } from '../pembayaran/public.ts'
 import type { State } from './own-anggaran.ts'
@@ -57,7 +58,7 @@ export async function readRounds(
       batches.push((await reconcile(act, book, [...asked])).filter(({ holder_id }) => asked.has(holder_id)))
     }
   const linesOf = Map.groupBy(
-    selectVisible(act.actor, scheme, batches.flat()),
+    [...selectVisible(act.actor, scheme, batches.flat()), ...selectMovers(act, scheme, batches.flat())],
     (one) => `${one.periode} ${one.individu_id}`,
   )
   const places = listAllLines(anggaran, signed).map(

@@ -7,7 +7,7 @@ import { Periode, Tanggal, Uuid } from '../../core/perkara/fields.ts'
 import { findCollectors, findPrinted, recordCash, schemeOf, type Tick } from '../pembayaran/public.ts'
 import { aboutAnggaran } from './look-anggaran.ts'
 import { lockState, OWNERS, refuse, type State } from './own-anggaran.ts'
-import { findOpened, mayPay, type Payable, readPayout } from './read-payable.ts'
+import { findOpened, mayPay, mayTick, type Payable, readPayout } from './read-payable.ts'
 import { findPayment } from './say-payable.ts'
 import { listRounds } from '../../core/kepesertaan/anggaran.ts'
 import { keyOfHandOut, MOST_HAND_OUTS } from './divide-lines.ts'
@@ -109,7 +109,8 @@ async function findOwnLines(
   for (const isApart of lists) {
     const isPrinted = await findPrinted(act, state.anggaran, periode, isApart)
     for (const one of (await readPayout(act, state, { tahap, isApart, payees, pembagian })).lines)
-      if (one.tahap === tahap) lines.push({ ...one, hasSheet: isPrinted(one.signed.kode_desa) })
+      if (one.tahap === tahap && mayTick(one, isApart))
+        lines.push({ ...one, hasSheet: isPrinted(one.signed.kode_desa) })
   }
   const byPayee = Map.groupBy(lines, ({ signed }) => signed.individu_id)
   return new Map([...byPayee].map(([id, own]) => [id, selectMeant(own, ralat_tunai)]))

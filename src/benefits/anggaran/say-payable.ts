@@ -2,6 +2,7 @@ import type { Act } from '../../platform/audit/act.ts'
 import { NEIGHBOURS } from '../../platform/db/protection.ts'
 import { say } from '../../platform/lib/language.ts'
 import type { Named } from '../../core/export/record-named.ts'
+import type { Payee } from '../../core/kepesertaan/open-payees.ts'
 import type { NeedsOf } from '../../core/penduduk/akomodasi/akomodasi-store.ts'
 import { listReadable } from '../../core/penduduk/akomodasi/instructions.ts'
 import { formatTanggal } from '../../core/periode/calendar.ts'
@@ -60,7 +61,8 @@ export function listNamed({ signed, kuasa }: Payable): Named[] {
   return [signed, kuasa?.wakil ?? []].flat().map(({ individu_id }) => ({ individu_id }))
 }
 
-/** A paper's cell with somebody's NIK, and the family card's number below it. */
-export function formatNikAndCard(nik: string | null, no_kk: string | undefined): string {
-  return [nik ?? 'Belum ada NIK', ...(no_kk ? [`KK ${no_kk}`] : [])].join('\n')
+/** A paper's cell with somebody's NIK, and below it the decree's if that differs, and the family card's number. */
+export function formatNikAndCard({ shown, fakta }: Payee, no_kk: string | undefined): string {
+  const decreed = shown.nik === fakta.nik ? [] : [`(di SK: ${fakta.nik ?? 'tanpa NIK'})`]
+  return [shown.nik ?? 'Belum ada NIK', ...decreed, ...(no_kk ? [`KK ${no_kk}`] : [])].join('\n')
 }

@@ -28,11 +28,13 @@ import {
 } from '../../core/perkara/tell-table.ts'
 import { addNames, judgeNames, NomorTahap, type Refusal, type Wanted } from './add-penerima.ts'
 import { findNameable, findResidents, IS_OFFERED, type Resident } from './find-people.ts'
+import { readKriteriaCell } from './kriteria/read-kriteria.ts'
+import { hasKriteria, listKriteriaChoices, listKriteriaNotes } from './kriteria/say-kriteria.ts'
 import { aboutAnggaran } from './look-anggaran.ts'
-import { lockDraft, OWNERS, type State } from './own-anggaran.ts'
+import { findServed, lockDraft, OWNERS, type State } from './own-anggaran.ts'
 import { say } from '../../platform/lib/language.ts'
 import { holderOfNama, listAllLines, type Nama } from '../../core/kepesertaan/keputusan.ts'
-import { openPayees, type Rekening } from '../../core/kepesertaan/open-payees.ts'
+import { openPayees } from '../../core/kepesertaan/open-payees.ts'
 import { type ComparedRow, lookComparison, summarizeRows } from '../../core/perkara/unggahan/compared-rows.ts'
 import { findUnggahan, insertUnggahan } from '../../core/perkara/unggahan/unggahan-store.ts'
 import { FAMILY_NAME_HEADINGS, findMeant } from '../../records/linkage/compare/judge-name.ts'
@@ -45,10 +47,11 @@ import { checkAbsent, markCompared, markWrong } from '../../core/perkara/unggaha
 import type { DoorResult } from '../../core/table/sheet-results.ts'
 import { type Figures, requireLetter } from '../../core/table/checks/require-letter.ts'
 
-type Column = 'nik' | 'no_kk' | 'nama' | 'jumlah' | 'nama_bank' | 'nomor_rekening'
-type Row = ReadRow<Column>
+type Column = 'nik' | 'no_kk' | 'nama' | 'jumlah' | 'nama_bank' | 'nomor_rekening' | 'kriteria'
+/** Only the table of a village's BLT has `kriteria`. */
+type Row = ReadRow<Exclude<Column, 'kriteria'>> & { kriteria?: string }
 type Named = Pick<Row, 'nik' | 'no_kk' | 'nama'>
-type Skipped = Refusal | 'nama_lain' | 'disamarkan' | 'dua_orang'
+type Skipped = Refusal | 'nama_lain' | 'disamarkan' | 'dua_orang' | 'ditolak'
 
 const TABLE: TableKind<Column> = {
   field: 'tabel',
@@ -67,6 +70,9 @@ const TABLE: TableKind<Column> = {
   missing: 'galat.kolom_penerima',
 }
 
+/** Under this heading some lists say who fails the criteria. */
+const isRefusal = LIST_REFUSALS.inColumn('Kriteria')
+
 const WHY: Readonly<Record<Skipped, string>> = {
   tidak_ada: 'orangnya tidak ditemukan di wilayah ini',
   meninggal: 'orangnya tercatat meninggal',
@@ -74,13 +80,14 @@ const WHY: Readonly<Record<Skipped, string>> = {
   ganda: 'orangnya mungkin tercatat dua kali, dan menunggu telaah verifikator',
   pengganti: 'orang yang digantikannya masih ada di daftar, dan harus diganti di sana',
   dua_orang: 'barisnya menyebut dua orang; tulis NIK dan nama keduanya',
+  ditolak: 'kolom kriterianya menyebut bahwa ia tidak menerima',
   nama_lain: 'namanya lain dengan pemilik nomor itu',
   disamarkan: 'NIK-nya disamarkan, dan orangnya tidak bisa dipastikan',
 }
 
 /**
- * Adds a table's people to the draft: `nik`, or for a family `no_kk`, and optionally `nama`, `jumlah` for one round, `nama_bank` and
- * `nomor_rekening`. Rows that name nobody here are skipped and named. Problem masukan.tidak_sah.
+ * Adds a table's people to the draft: `nik`, or for a family `no_kk`, and optionally `nama`, `jumlah` for one round, `nama_bank`,
+ * `nomor_rekening` and, for a village's BLT, `kriteria`. Rows that name nobody here are skipped and named. Problem masukan.tidak_sah.
  */
 export const uploadPenerima = defineOfficeAct('anggaran', 'uploadPenerima', {
   isFromRow: true,
@@ -151,11 +158,27 @@ export const uploadPenerima = defineOfficeAct('anggaran', 'uploadPenerima', {
   },
 })
 
-async function openNames(act: Act, sent: Answered & { tabel: string }): Promise<Reading<Column>> {
-  return openReading(act, await openSentTable(act, 'tabel', sent.tabel), TABLE, sent)
+type SentTable = Answered & { anggaran_id: string; tabel: string }
+
+async function openNames(act: Act, sent: SentTable): Promise<Reading<Column>> {
+  const anggaran = await findServed(act, sent.anggaran_id)
+  const kind = anggaran && hasKriteria(anggaran) ? describeBltTable() : TABLE
+  return openReading(act, await openSentTable(act, 'tabel', sent.tabel), kind, sent)
 }
 
-async function readNames(act: Act, sent: Answered & { tabel: string }): Promise<ReadTable<Column>> {
+/** A word that names no single criterion is asked about, and without an answer is not recorded. */
+function describeBltTable(): TableKind<Column> {
+  const isKnown = (cell: string): boolean => readKriteriaCell(cell) !== undefined || isRefusal(cell)
+  const choices = listKriteriaChoices().map(({ value, text }) => ({ nilai: value, label: text }))
+  return {
+    ...TABLE,
+    others: [...(TABLE.others ?? []), 'kriteria'],
+    headings: { ...TABLE.headings, kriteria: 'kriteriablt kriteriabltdd kriteriakpm kriteriapenerima' },
+    words: { kriteria: { isKnown, choices, isFreeText: true } },
+  }
+}
+
+async function readNames(act: Act, sent: SentTable): Promise<ReadTable<Column>> {
   return readRows(await openNames(act, sent), TABLE, {
     kinds: { nik: 'identity', no_kk: 'identity', jumlah: 'number', nomor_rekening: 'account' },
     skips: 'onRequest',
@@ -220,17 +243,20 @@ async function matchRows(act: Act, anggaran: Anggaran, rows: readonly Row[]): Pr
       person: meant[0] ?? people[0],
       first: row.replaced && peopleOf(row.replaced)[0],
       isAlike: isAlike || unmasked.has(row),
-      why: isClear ? judgePair(row) : why,
+      why: isClear ? judgeRow(row) : why,
     }
   })
 }
 
 /** Without a number, the replaced person's place is not found. Without a name, the account may be theirs. */
-function judgePair({ replaced, nama, nomor_rekening }: Row): Skipped | null {
+function judgeRow({ replaced, nama, nomor_rekening, kriteria = '' }: Row): Skipped | null {
+  if (isRefusal(kriteria)) return 'ditolak'
   if (!replaced) return null
   const isVague = replaced.isOther ? !replaced.nik && !replaced.no_kk : nama === '' && nomor_rekening !== ''
   return isVague ? 'dua_orang' : null
 }
+
+type Terms = Pick<Wanted, 'nilai' | 'rekening' | 'kriteria'>
 
 function listWanted(rows: readonly Matched[]): Wanted[] {
   return rows.flatMap((row) =>
@@ -240,9 +266,9 @@ function listWanted(rows: readonly Matched[]): Wanted[] {
   )
 }
 
-function readTerms({ jumlah, nama_bank, nomor_rekening }: Row): Omit<Wanted, 'individu_id'> {
+function readTerms({ jumlah, nama_bank, nomor_rekening, kriteria = '' }: Row): Terms {
   const rekening = nomor_rekening ? { bank: nama_bank, nomor: nomor_rekening.replaceAll(/\D/g, '') } : null
-  return { nilai: Number(jumlah) || undefined, rekening }
+  return { nilai: Number(jumlah) || undefined, rekening, kriteria: readKriteriaCell(kriteria) }
 }
 
 /** `judged`: for each of `listWanted`. */
@@ -268,13 +294,16 @@ async function compareNames(
     anggaran,
     rows.flatMap((row) => placeOf(row) ?? []),
   )
-  const format = (nilai: number | null | undefined, rekening: Rekening | null | undefined): string =>
-    formatRupiah(nilai ?? signed.at(-1)?.nilai ?? anggaran.nilai) +
-    (rekening ? `, ${rekening.bank} ${rekening.nomor}` : '')
+  const format = ({ nilai, rekening, kriteria }: Terms): string =>
+    [
+      formatRupiah(nilai ?? signed.at(-1)?.nilai ?? anggaran.nilai),
+      ...(rekening ? [`${rekening.bank} ${rekening.nomor}`] : []),
+      ...listKriteriaNotes(anggaran, kriteria ?? null),
+    ].join(', ')
   return rows.map((row): ComparedRow => {
     const { why, person } = row
-    const { nilai, rekening } = readTerms(row)
-    const said = { ...row, nomor: row.nik || row.no_kk, after: format(nilai, rekening) }
+    const terms = readTerms(row)
+    const said = { ...row, nomor: row.nik || row.no_kk, after: format(terms) }
     if (why === 'tidak_ada') return { ...said, kind: 'tak_ada', effect: say('unggahan.penerima.tidak_ada') }
     if (why === 'disamarkan') return { ...said, kind: 'tak_ada', effect: say('tabel.disamarkan') }
     const line = { ...said, individu_id: person?.individu_id }
@@ -282,8 +311,14 @@ async function compareNames(
     if (why === 'nama_lain') return { ...line, kind: 'ragu' }
     const old = why === 'sudah_ada' && placeOf(row)
     if (!old) return { ...line, kind: 'berubah', effect: say(`unggahan.penerima.${why}`) }
-    const account = payees.get(old.nama_id)?.rekening
-    const [before, after] = [format(old.nilai, account), format(nilai ?? old.nilai, rekening ?? account)]
+    const { rekening = null, kriteria } = payees.get(old.nama_id) ?? {}
+    const stored = { nilai: old.nilai ?? undefined, rekening, kriteria: kriteria ?? undefined }
+    const before = format(stored)
+    const after = format({
+      nilai: terms.nilai ?? stored.nilai,
+      rekening: terms.rekening ?? rekening,
+      kriteria: terms.kriteria ?? stored.kriteria,
+    })
     return {
       ...line,
       kind: before === after ? 'sama' : 'berubah',

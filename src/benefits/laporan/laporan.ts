@@ -42,6 +42,7 @@ export interface Laporan {
   scheme: Scheme
   tahun: string
   actor: Actor
+  luar: Act['luar']
   now: Date
   /** The first month of each period that has a list or a report. */
   periods: readonly string[]
@@ -59,7 +60,7 @@ export interface Laporan {
 
 /** Problems: halaman.tidak_ada; sesi.peran_salah; masukan.tidak_sah for an officer of several regencies who names none. */
 export async function openLaporan(act: Act, asked: Asked): Promise<Laporan> {
-  const { actor, now } = act
+  const { actor, luar, now } = act
   const scheme = await getScheme(act, asked)
   const { anggaran, program, kode_kabkota } = scheme
   const ownYear = (anggaran?.mulai ?? periodeOf(now)).slice(0, 4)
@@ -76,7 +77,20 @@ export async function openLaporan(act: Act, asked: Asked): Promise<Laporan> {
   const hasChecks = mayName && CHECK_READERS.includes(actor.peran)
   const isStopped = missing.length > 0 && (await hasStopped(act, scheme))
   const village = isVillageRegister(act) && { recoveries: await listRecoveries(act, tahun) }
-  return { scheme, tahun, actor, now, periods, missing, isStopped, stored, mayName, hasChecks, ...village }
+  return {
+    scheme,
+    tahun,
+    actor,
+    luar,
+    now,
+    periods,
+    missing,
+    isStopped,
+    stored,
+    mayName,
+    hasChecks,
+    ...village,
+  }
 }
 
 export function canReadNames({ peran, tugas }: Actor, { anggaran, kode_kabkota }: Scheme): boolean {

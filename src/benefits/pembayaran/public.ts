@@ -106,7 +106,14 @@ export { mayList } from './reconcile/list-findings.ts'
 export { reconcile, type Settled, settleLines } from './reconcile/reconcile.ts'
 export { isMisdirected, selectReports, settleAlone } from './reconcile/settle-place.ts'
 export { formatPeriod, formatRupiah, isPaidToOther, tellStatus } from './reconcile/tell-findings.ts'
-export { BATCH, levelFor, type Run, selectVisible, wouldRevealHealth } from './reconcile/walk-lines.ts'
+export {
+  BATCH,
+  levelFor,
+  type Run,
+  selectMovers,
+  selectVisible,
+  wouldRevealHealth,
+} from './reconcile/walk-lines.ts'
 
 // The account of a period, with findings as they stood earlier
 export {

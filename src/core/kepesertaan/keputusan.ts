@@ -25,6 +25,7 @@ export interface Nama {
   sampai_tahap: number
   berjalan: boolean
   rekening_enc: Buffer | null
+  kriteria_enc: Buffer | null
   kode_desa: string
   kode_kabkota: string
 }
@@ -183,7 +184,7 @@ export function sumLines(lines: ReadonlyMap<string, SignedLine>): number {
   return sumBy([...lines.values()], ({ jumlah }) => jumlah)
 }
 
-/** Covers the programme's terms, each name with identity version, amount and account, and the decree before it. */
+/** Covers the programme's terms, each name with identity version, amount, account and criterion, and the decree before it. */
 export function digestRuling(act: Act, anggaran: Anggaran, ruling: Ruling, before?: Keputusan): string {
   const { program, nama, unit, mulai, bulan_tahap, jumlah_tahap, mendadak, barang, lewat, kode_desa } =
     anggaran
@@ -198,7 +199,9 @@ export function digestRuling(act: Act, anggaran: Anggaran, ruling: Ruling, befor
       one.berjalan,
       one.rekening_enc?.toString('hex'),
     ]
-    return [...who, ...what, one.petugas_id].join()
+    // a row without a criterion has the digest that it had before criteria were recorded
+    const why = one.kriteria_enc ? [one.kriteria_enc.toString('hex')] : []
+    return [...who, ...what, one.petugas_id, ...why].join()
   })
   const said = JSON.stringify([terms, own, names.toSorted()])
   return createSign(act.keystore)('draf', program, before?.sidik ?? '', said)

@@ -24,7 +24,10 @@ export function askWords({ wanted, columns, answers }: Chosen, mayGuess: boolean
     if (!words || words.isRead?.(names) === false) return []
     const readCode = codeReader(codes)
     const key = `tabel.${wanted.door}.biarkan`
-    const left = { nilai: UNREAD, label: say([`${key}.${sebagai}`, key, 'tabel.biarkan']) }
+    const left = {
+      nilai: UNREAD,
+      label: say([`${key}.${sebagai}`, key, `tabel.biarkan.${sebagai}`, 'tabel.biarkan']),
+    }
     const pilihan = words.choices.length === 0 ? [] : [...words.choices, left]
     const unknown = seen.filter(({ text }) => text.length <= LONGEST_WORD && !words.isKnown(text))
     const questions = unknown.map(({ text, rows }) => {

@@ -4,6 +4,7 @@ import type { Anggaran } from '../../../core/kepesertaan/anggaran.ts'
 import { findAkarBulk } from '../../../core/penduduk/merged-store.ts'
 import { requireConfirmed } from '../../../core/perkara/approval/approval.ts'
 import { type Act, getFileStore } from '../../../platform/audit/act.ts'
+import { isVillageRegister } from '../../../platform/db/installation/pihak.ts'
 import { NEIGHBOURS } from '../../../platform/db/protection.ts'
 import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
@@ -36,8 +37,8 @@ export async function listSheets(
 
 /**
  * Those that this officer may open. No name can be taken out of a picture, so one with a sealed person is the head's alone.
- * The village also loses one with somebody who has left, or it could tell who hides. A withdrawn one may show
- * anybody, and is the head's alone too.
+ * In a regency's register the village also loses one with somebody who has left, or it could tell who hides. A withdrawn
+ * one may show anybody, and is the head's alone too.
  */
 export async function selectOpenable(
   act: Act,
@@ -45,9 +46,10 @@ export async function selectOpenable(
   pages: readonly SheetFoto[],
 ): Promise<readonly SheetFoto[]> {
   if (act.actor.peran === 'kepala_opd' || pages.length === 0) return pages
-  const hasLeft = NEIGHBOURS.includes(act.actor.peran)
-    ? sql`kode_desa <> ${kode_desa} or status_hidup = 'pindah'`
-    : sql`false`
+  const hasLeft =
+    NEIGHBOURS.includes(act.actor.peran) && !isVillageRegister(act)
+      ? sql`kode_desa <> ${kode_desa} or status_hidup = 'pindah'`
+      : sql`false`
   return withScope(act, SCOPE.decrees, async () => {
     const named = [...new Set(pages.flatMap(({ tercantum }) => tercantum))]
     const roots = await findAkarBulk(act, named)

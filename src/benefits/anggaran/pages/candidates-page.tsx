@@ -13,6 +13,7 @@ import { compareDraft } from '../checks/check-people.ts'
 import { listClashingPrograms } from '../checks/other-aid.ts'
 import { findCandidates, findLiving, type Found, MOST_CANDIDATES } from '../find-candidates.ts'
 import { findDoubts } from '../find-doubts.ts'
+import { hasKriteria, listKriteriaChoices, sayKriteriaBlt } from '../kriteria/say-kriteria.ts'
 import type { State } from '../own-anggaran.ts'
 import { actAddress, formatTahap } from '../say-anggaran.ts'
 import type { Shown } from '../../../platform/http/add-page.ts'
@@ -29,6 +30,8 @@ export interface CandidatesAsked {
   mulai_tahap?: string
   /** The ids of those who are ticked, on whichever page or search. */
   ticked?: readonly string[]
+  /** By person, the criterion that is chosen. */
+  kriteria?: ReadonlyMap<string, string>
   faults?: readonly FieldFault[]
   leftOut?: readonly LeftOut[]
 }
@@ -232,6 +235,7 @@ function Ticks(props: ListingProps & { peristiwa_id: string }): VNode | null {
   if (found.length + kept.length === 0) return null
   const { anggaran, opened } = props.state
   const rounds = Array.from({ length: Math.min(opened.length + 1, anggaran.jumlah_tahap) }, (_, at) => at + 1)
+  const kriteria = hasKriteria(anggaran) ? (asked.kriteria ?? new Map()) : undefined
   return (
     <div class="card ticks">
       {found.length > 0 && (
@@ -240,14 +244,15 @@ function Ticks(props: ListingProps & { peristiwa_id: string }): VNode | null {
           <span class="hint">
             {say('anggaran.saran.petunjuk')} {anggaran.unit === 'keluarga' && say('anggaran.saran.satu_nama')}
           </span>
-          <Boxes names={found} ticked={asked.ticked ?? []} />
+          {kriteria && <span class="hint">{say('kriteria_blt.saran')}</span>}
+          <Boxes names={found} ticked={asked.ticked ?? []} kriteria={kriteria} />
         </fieldset>
       )}
       <Paging {...props} />
       {kept.length > 0 && (
         <fieldset class="field">
           <legend>{say('anggaran.calon_lain', { jumlah: kept.length })}</legend>
-          <Boxes names={kept} ticked={kept.map((one) => one.individu_id)} />
+          <Boxes names={kept} ticked={kept.map((one) => one.individu_id)} kriteria={kriteria} />
         </fieldset>
       )}
       {opened.length > 0 && (
@@ -271,7 +276,14 @@ function Ticks(props: ListingProps & { peristiwa_id: string }): VNode | null {
   )
 }
 
-function Boxes({ names, ticked }: { names: readonly Candidate[]; ticked: readonly string[] }): VNode {
+interface BoxesProps {
+  names: readonly Candidate[]
+  ticked: readonly string[]
+  /** Undefined for a programme without criteria. */
+  kriteria: CandidatesAsked['kriteria']
+}
+
+function Boxes({ names, ticked, kriteria }: BoxesProps): VNode {
   return (
     <ul class="named">
       {names.map((one) => (
@@ -285,9 +297,24 @@ function Boxes({ names, ticked }: { names: readonly Candidate[]; ticked: readonl
             />{' '}
             <NameText {...one} />
           </label>
+          {kriteria && <KriteriaSelect of={one} chosen={kriteria.get(one.individu_id)} />}
         </li>
       ))}
     </ul>
+  )
+}
+
+/** Nothing is chosen beforehand: the register's facts suggest, and the meeting decides. */
+function KriteriaSelect({ of, chosen }: { of: Candidate; chosen: string | undefined }): VNode {
+  return (
+    <select name={`kriteria_blt.${of.individu_id}`} aria-label={`${say('kriteria_blt')}: ${of.nama}`}>
+      <option value="">{say('kriteria_blt.tercatat', { kata: sayKriteriaBlt(null) })}</option>
+      {listKriteriaChoices().map(({ value, text }) => (
+        <option value={value} selected={value === chosen}>
+          {text}
+        </option>
+      ))}
+    </select>
   )
 }
 

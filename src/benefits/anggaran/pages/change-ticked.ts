@@ -64,6 +64,7 @@ async function readInput(act: Act, state: State, { change, body }: Ticked, row: 
       calon_id: await getReplacement(act, state, typed('calon_id'), typed('cari')),
     }),
     ...(nilai !== '' && { nilai_penerima: Number(nilai) }),
+    ...(typed('kriteria_blt') !== '' && { kriteria_blt: typed('kriteria_blt') }),
     ...(typed('nama_bank') !== '' && { nama_bank: typed('nama_bank') }),
     ...(typed('nomor_rekening') !== '' && { nomor_rekening: typed('nomor_rekening') }),
   }

@@ -25,7 +25,7 @@ export function createPayoutCounter(act: Act, state: State, roster: Roster): Cou
   const carried = roster.groups.flatMap(({ dibawa, ids }) => (dibawa ? ids : []))
   return async (asked) => {
     const { tahap, isApart } = asked
-    const alone = new Set([...roster.unnamed, ...(isApart ? [] : carried)])
+    const alone = new Set([...roster.unnamed, ...roster.moved, ...(isApart ? [] : carried)])
     const weights =
       tahap === null || isApart
         ? new Map<string, number>()

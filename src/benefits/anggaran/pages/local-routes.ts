@@ -5,6 +5,7 @@ import { addPage, sendPage } from '../../../platform/http/add-page.ts'
 import { redirectAnswer, sendAnswer } from '../../../platform/http/answer.ts'
 import { requireRole } from '../../../platform/http/session.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
+import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { findAnggaran } from '../../../core/kepesertaan/anggaran.ts'
 import { KodeProgram, Uuid } from '../../../core/perkara/fields.ts'
 import { addPenerima, findLeftOut, type LeftOut, MOST_ADDED } from '../add-penerima.ts'
@@ -13,6 +14,7 @@ import { candidatesAddress, namesAddress } from '../say-anggaran.ts'
 import { type CandidatesAsked, showCandidates } from './candidates-page.tsx'
 import { addTickPages } from './tick-routes.ts'
 import type { PageDeps } from '../../../core/perkara/office/page-deps.ts'
+import { addInvitationPage } from './invitation-page.tsx'
 import { addTickedRoute } from './ticked-routes.ts'
 
 const Text = Type.String({ maxLength: 100, pattern: '^[^\\u0000]*$' })
@@ -25,14 +27,18 @@ const query = Type.Object({
   tercantum_id: Type.Optional(Uuid),
   mulai_tahap: Count,
 })
-/** Only the button that adds the ticked people sends `peristiwa_id`. */
-const Form = Type.Object({
-  cari: Text,
-  halaman: Count,
-  mulai_tahap: Count,
-  calon_dipilih: Type.Optional(Type.Union([Uuid, Type.Array(Uuid, { maxItems: MOST_ADDED })])),
-  peristiwa_id: Type.Optional(Uuid),
-})
+/** Only the button that adds the ticked people sends `peristiwa_id`. A person's criterion is `kriteria_blt.<id>`. */
+const Form = Type.Object(
+  {
+    cari: Text,
+    halaman: Count,
+    mulai_tahap: Count,
+    calon_dipilih: Type.Optional(Type.Union([Uuid, Type.Array(Uuid, { maxItems: MOST_ADDED })])),
+    peristiwa_id: Type.Optional(Uuid),
+  },
+  { additionalProperties: Text },
+)
+const KRITERIA = 'kriteria_blt.'
 
 /** /petugas/program/:program/calon: people to add to a programme made by form. Also its forms for ticked rows. */
 export function addLocalPages(scope: FastifyInstance, deps: PageDeps): void {
@@ -61,6 +67,7 @@ export function addLocalPages(scope: FastifyInstance, deps: PageDeps): void {
       cari,
       halaman: Number(halaman ?? 1),
       ticked: [...new Set([calon_dipilih].flat())],
+      kriteria: readChosen(request.body as object),
     }
     try {
       if (peristiwa_id) {
@@ -78,6 +85,7 @@ export function addLocalPages(scope: FastifyInstance, deps: PageDeps): void {
   })
   addTickedRoute(scope, deps)
   addTickPages(scope, deps)
+  addInvitationPage(scope, deps)
 }
 
 async function getOwn(act: Act, program: string): Promise<State> {
@@ -91,22 +99,28 @@ function selectQuery({ cari = '', tercantum_id, mulai_tahap }: Static<typeof que
   return { cari, ...(tercantum_id && { tercantum_id }), ...(mulai_tahap && { mulai_tahap }) }
 }
 
+function readChosen(body: object): Map<string, string> {
+  const chosen = Object.entries(body).filter(([name, value]) => name.startsWith(KRITERIA) && value !== '')
+  return new Map(chosen.map(([name, value]) => [name.slice(KRITERIA.length), String(value)]))
+}
+
 /** Adds all or nobody, because the officer must choose between two of one family. Returns who stands in the way. */
 async function addTicked(
   act: Act,
   program: string,
   peristiwa_id: string,
-  { ticked = [], mulai_tahap }: CandidatesAsked,
+  { ticked = [], kriteria, mulai_tahap }: CandidatesAsked,
 ): Promise<LeftOut[]> {
   const { anggaran_id } = (await getOwn(act, program)).anggaran
   if (ticked.length === 0) throw refuse('calon_dipilih', 'galat.calon_kosong')
-  const sent = {
-    peristiwa_id,
-    anggaran_id,
-    calon_dipilih: ticked,
-    ...(mulai_tahap && { mulai_tahap: Number(mulai_tahap) }),
-  }
-  const leftOut = await findLeftOut(act, sent, ticked)
-  if (leftOut.length === 0) await addPenerima.call(act, sent)
+  const sent = { peristiwa_id, anggaran_id, ...(mulai_tahap && { mulai_tahap: Number(mulai_tahap) }) }
+  const calls = [...Map.groupBy(ticked, (id) => kriteria?.get(id))].map(([kriteria_blt, calon_dipilih]) => ({
+    ...sent,
+    peristiwa_id: uuidFrom(peristiwa_id, kriteria_blt ?? ''),
+    calon_dipilih,
+    ...(kriteria_blt && { kriteria_blt }),
+  }))
+  const leftOut = await findLeftOut(act, sent, calls)
+  if (leftOut.length === 0) for (const call of calls) await addPenerima.call(act, call)
   return leftOut
 }

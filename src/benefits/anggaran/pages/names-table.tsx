@@ -11,6 +11,8 @@ import type { Link } from '../../../core/perkara/look.ts'
 import type { PageDeps } from '../../../core/perkara/office/page-deps.ts'
 import { findingsAddress } from '../../pembayaran/public.ts'
 import { programAddress } from '../../program/public.ts'
+import { monitoringAddress } from '../kriteria/export-monitoring.ts'
+import { hasKriteria } from '../kriteria/say-kriteria.ts'
 import { type State, isOwner } from '../own-anggaran.ts'
 import { type RoundCell, listColumnRounds } from '../read-rounds.ts'
 import { formatTahap, namesAddress } from '../say-anggaran.ts'
@@ -61,6 +63,12 @@ export async function showNamesTable(
     <>
       {table}
       {!comparesPhones(state) && <p class="dim">{say('daftar_nama.tanpa_telepon')}</p>}
+      {mayTake && hasKriteria(anggaran) && (
+        <p class="links">
+          <a href={monitoringAddress(anggaran.program)}>{say('pemantauan.unduh')}</a>
+          <span class="dim">{say('pemantauan.templat')}</span>
+        </p>
+      )}
     </>
   )
 }
@@ -80,7 +88,7 @@ function listPersonColumns(
     anggaran.kode_desa
       ? {
           text: say('daftar_nama.alamat'),
-          show: ({ payee }) => payee?.fakta.alamat && <span lang="id">{payee.fakta.alamat}</span>,
+          show: ({ payee }) => payee?.shown.alamat && <span lang="id">{payee.shown.alamat}</span>,
         }
       : {
           text: say('daftar_nama.desa'),
@@ -103,7 +111,7 @@ function showName({ individu_id, nama, payee }: Recipient): VNode {
 }
 
 function showNik({ payee }: Recipient): VNode | undefined {
-  const nik = payee?.fakta.nik
+  const nik = payee?.shown.nik
   return payee && <span class="dim whole">{nik ? maskNik(nik) : say('daftar_nama.tanpa_nik')}</span>
 }
 

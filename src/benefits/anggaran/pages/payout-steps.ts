@@ -7,7 +7,7 @@ import { linkSheets } from '../foto/look-sheets.ts'
 import { sayEarly } from '../look-anggaran.ts'
 import type { State } from '../own-anggaran.ts'
 import { findOpened, isDue, mayPay, type Payable, type Payout } from '../read-payable.ts'
-import { nameTahap } from '../say-anggaran.ts'
+import { hasMeeting, nameTahap } from '../say-anggaran.ts'
 import { formatRupiah, type NextSteps, type ShownPeriod } from '../../pembayaran/public.ts'
 import type { Step } from './next-card.tsx'
 import { readProgress } from './read-progress.ts'
@@ -47,6 +47,8 @@ export async function addPayoutSteps(
   const { lines, unnamed } = await countSpan(count, span, false)
   const { todo, others, hints, awaitsBank } = listOffers(meant, lines)
   if (lines.some(({ lewat, standing }) => lewat === 'tunai' && standing !== 'due')) others.push(...sheets)
+  if (hasMeeting(anggaran) && lines.some((one) => one.lewat === 'tunai' && isAwaited(one)))
+    others.push({ href: payoutAddress(meant, 'undangan'), text: say('undangan_salur.judul') })
   const upload = stage === 'keluar' || stage === 'sebagian' ? steps.main : steps.upload
   // one answer makes a round look ready, though others may not have been paid at all
   const isUntouched = (one: Payable): boolean => isAwaited(one) && one.line.findings.length === 0

@@ -1,9 +1,11 @@
 import type { Act } from '../../../platform/audit/act.ts'
 import { recordAuditBulk } from '../../../platform/audit/audit-store.ts'
+import { isVillageRegister } from '../../../platform/db/installation/pihak.ts'
+import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
 import type { Nama } from '../../../core/kepesertaan/keputusan.ts'
-import { openPayees, type Payee } from '../../../core/kepesertaan/open-payees.ts'
+import { formatPayeeName, openPayees, type Payee } from '../../../core/kepesertaan/open-payees.ts'
 import { findListed } from '../../../core/penduduk/list-individu.ts'
 import type { Link } from '../../../core/perkara/look.ts'
 import { findReplaced } from '../papers/read-annex.ts'
@@ -11,6 +13,7 @@ import { compareDraft, type Compared } from '../checks/check-people.ts'
 import { narrowByAccount } from '../checks/narrow-list.ts'
 import { type Doubts, findDoubts } from '../find-doubts.ts'
 import { findNameable, type Resident } from '../find-people.ts'
+import { listKriteriaNotes } from '../kriteria/say-kriteria.ts'
 import type { State } from '../own-anggaran.ts'
 import { formatRounds, sayUnnamed } from '../say-anggaran.ts'
 import { formatRupiah } from '../../pembayaran/public.ts'
@@ -107,11 +110,10 @@ export async function recordShown(
   sealedIds: readonly string[],
 ): Promise<void> {
   const keperluan = 'penyaluran'
-  await findListed(
-    act,
-    [...new Set(ids)].map((individu_id) => ({ individu_id, perkara_id: null })),
-    keperluan,
-  )
+  const people = [...new Set(ids)].map((individu_id) => ({ individu_id, perkara_id: null }))
+  const record = (): Promise<unknown> => findListed(act, people, keperluan)
+  // a village's own register also shows movers, whom its operator's session does not see
+  await (isVillageRegister(act) ? withScope(act, SCOPE.movers, record) : record())
   await recordAuditBulk(
     act,
     sealedIds.map((subject_id) => ({ jenis: 'individu.open', kode_kabkota, subject_id, isi: { keperluan } })),
@@ -126,17 +128,21 @@ function describeRow(
   const payee = payees.get(row.nama_id)
   const person = payee && people.get(row.individu_id)
   const old = replaced.get(row.nama_id)
-  const nameOf = (one: Nama): string => payees.get(one.nama_id)?.fakta.nama_lengkap ?? sayUnnamed(anggaran)
+  const nameOf = ({ nama_id }: Nama): string => {
+    const named = payees.get(nama_id)
+    return named ? formatPayeeName(named) : sayUnnamed(anggaran)
+  }
   const sk = signed.find(({ sk_id }) => sk_id === row.sk_id)
   const facts = [
     row.berjalan ? formatRupiah(row.nilai ?? (sk ?? frozen ?? anggaran).nilai) : say('anggaran.dihentikan'),
     formatRounds(anggaran, row),
     old && old.individu_id !== row.individu_id ? say('anggaran.menggantikan', { nama: nameOf(old) }) : [],
     payee?.rekening ? `${payee.rekening.bank} ${payee.rekening.nomor}` : [],
+    payee && row.berjalan ? listKriteriaNotes(anggaran, payee.kriteria) : [],
   ]
   const status = [
     person?.status_hidup === 'meninggal' ? say('anggaran.ragu.meninggal') : [],
-    person?.status_hidup === 'pindah' ? say('anggaran.ragu.pindah') : [],
+    person?.status_hidup === 'pindah' || payee?.hasMoved ? say('anggaran.ragu.pindah') : [],
     person?.isSealed ? say('anggaran.ragu.dilindungi') : [],
   ]
   const lacksAccount = !sk && payee && row.berjalan && anggaran.lewat === 'bank' && !payee.rekening

@@ -6,6 +6,7 @@ import type { Payee } from '../../../core/kepesertaan/open-payees.ts'
 import { type Death, findDeaths } from '../../../core/kepesertaan/payee/deaths.ts'
 import { formatRupiah } from '../../pembayaran/public.ts'
 import type { Doubts } from '../find-doubts.ts'
+import { listKriteriaNotes } from '../kriteria/say-kriteria.ts'
 import type { State } from '../own-anggaran.ts'
 import { type RoundCell, readRounds } from '../read-rounds.ts'
 import { readNames } from './read-names.ts'
@@ -58,6 +59,7 @@ export async function readRecipients(
     const held = places.map((round) => round.get(individu_id)?.[0])
     const rekening = signed.findLast((one) => one.payee?.rekening)?.payee?.rekening ?? payee?.rekening ?? null
     const terms = signed.length > 0 ? describeTerms(state, held) : { status: [], notes: [] }
+    const kriteria = payee && signed.length > 0 ? listKriteriaNotes(anggaran, payee.kriteria) : []
     return {
       individu_id,
       nama,
@@ -65,7 +67,7 @@ export async function readRecipients(
       kode_desa: row.kode_desa,
       rounds: rounds.get(individu_id) ?? [],
       status: [...dateStatus(shown.status, deaths.get(individu_id)), ...terms.status],
-      notes: [...new Set(signed.flatMap(({ purpose }) => purpose ?? [])), ...terms.notes],
+      notes: [...new Set(signed.flatMap(({ purpose }) => purpose ?? [])), ...terms.notes, ...kriteria],
       drafted: own.flatMap(({ isSigned, facts }) => (isSigned ? [] : facts.join(' · '))),
       doubts: own.at(-1)?.doubts ?? [],
       gaps: own.at(-1)?.gaps ?? [],

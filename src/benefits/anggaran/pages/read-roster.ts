@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
+import { isVillageRegister } from '../../../platform/db/installation/pihak.ts'
 import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 import { uuidArray } from '../../../platform/db/statements/by-ids.ts'
 import { type Nama, holderOfNama } from '../../../core/kepesertaan/keputusan.ts'
@@ -19,6 +20,8 @@ export interface Roster {
   unnamed: readonly string[]
   /** Of those named, who has died or moved away. */
   gone: ReadonlySet<string>
+  /** Of those named, who has left a village that has its own register. */
+  moved: readonly string[]
   /** Of those named, whose death or move is reported and not confirmed. */
   reported: ReadonlySet<string>
   /** Whose own record may decide how or whether they are paid. */
@@ -33,7 +36,10 @@ export interface Roster {
   groups: readonly PayeeGroup[]
 }
 
-type Lists = Record<'named' | 'gone' | 'unusual' | 'young' | 'changed' | 'keyed' | 'keys', string | null>
+type Lists = Record<
+  'named' | 'gone' | 'moved' | 'unusual' | 'young' | 'changed' | 'keyed' | 'keys',
+  string | null
+>
 
 /** Decrypts nothing, and reconciles nothing. Ids come as one text, because thousands of rows cost more than the page. */
 export async function readRoster(act: Act, { anggaran, signed, frozen, draft }: State): Promise<Roster> {
@@ -41,7 +47,7 @@ export async function readRoster(act: Act, { anggaran, signed, frozen, draft }: 
   const rows = Array<Nama>().concat(...signed.map(({ names }) => names), frozen?.names ?? draft)
   const rowsOf = Map.groupBy(rows, ({ individu_id }) => individu_id)
   const isHere = kode_desa === null ? sql`true` : sql`kode_desa = ${kode_desa} and status_hidup <> 'pindah'`
-  const isNamed = sql`protection_level = 'biasa' and dihapus_pada is null and ${isHere}`
+  const isNamed = sql`protection_level = 'biasa' and dihapus_pada is null and ${isVillageRegister(act) ? sql`true` : isHere}`
   const isUnusual = sql`status_hidup <> 'hidup' or coalesce(pindah_id, digabung_ke) is not null or nik_bi is null`
   const isYoung = sql`tanggal_lahir >= ${dateOf(act.now)}::date - make_interval(years => ${sql.lit(PAYEE_AGE)})`
   const hasDraft = (frozen?.names ?? draft).length > 0
@@ -51,6 +57,7 @@ export async function readRoster(act: Act, { anggaran, signed, frozen, draft }: 
     sql<Lists>`
       select string_agg(individu_id::text, ' ' order by lower(nama_lengkap) collate "C", individu_id) filter (where ${isNamed}) as named,
         string_agg(individu_id::text, ' ') filter (where status_hidup <> 'hidup' and ${isNamed}) as gone,
+        string_agg(individu_id::text, ' ') filter (where not (${isHere}) and ${isNamed}) as moved,
         string_agg(concat_ws(' ', individu_id, digabung_ke), ' ') filter (where ${isUnusual}) as unusual,
         string_agg(individu_id::text, ' ') filter (where ${isYoung}) as young,
         string_agg(individu_id::text, ' ') filter (where ${sql.lit(hasDraft)}) as keyed,
@@ -69,7 +76,8 @@ export async function readRoster(act: Act, { anggaran, signed, frozen, draft }: 
     rowsOf,
     named,
     unnamed: named.length === rowsOf.size ? [] : [...new Set(rowsOf.keys()).difference(new Set(named))],
-    gone: new Set(split('gone')),
+    gone: new Set([...split('gone'), ...split('moved')]),
+    moved: split('moved'),
     reported: new Set(reports.keys()),
     unusual: new Set(split('unusual')),
     young: split('young'),

@@ -1,6 +1,7 @@
 import type { Act } from '../../../platform/audit/act.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { kodeOf } from '../../../platform/lib/uuid.ts'
+import { formatPayeeName } from '../../../core/kepesertaan/open-payees.ts'
 import { findNeeds } from '../../../core/penduduk/akomodasi/akomodasi-store.ts'
 import { formatInstructions } from '../../../core/penduduk/akomodasi/instructions.ts'
 import type { Cell, Section } from '../../../core/perkara/look.ts'
@@ -8,7 +9,7 @@ import { type Meant, payoutAddress } from '../export-tahap.ts'
 import type { State } from '../own-anggaran.ts'
 import { formatHandOut, type HandOutName, keyOfHandOut } from '../divide-lines.ts'
 import { sortForSheet } from '../print-sheet.ts'
-import { isDue, type Payable, readPayout } from '../read-payable.ts'
+import { isDue, mayTick, type Payable, readPayout } from '../read-payable.ts'
 import { formatOwnRounds, type Joined, joinLines, type Span } from '../joint-rounds.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
 import { findPayment, formatHandover, formatStanding, listNamed } from '../say-payable.ts'
@@ -73,7 +74,9 @@ export async function readTicks(act: Act, state: State, span: Span, asked: Ticks
     collectorOf(one),
   ])
   const isOpen = (row: Joined): boolean => row[0].standing !== 'settled' || keyOf(row) === asked.ralat
-  const meant = asked.ralat ? rows.filter((row) => keyOf(row) === asked.ralat) : rows
+  const meant = asked.ralat
+    ? rows.filter((row) => keyOf(row) === asked.ralat && mayTick(row[0], isApart))
+    : rows
   const end = Number(asked.halaman ?? 1) * PAGE_ROWS
   const shown = meant.toSorted((a, b) => Number(isOpen(b)) - Number(isOpen(a))).slice(end - PAGE_ROWS, end)
   const named = isApart ? [] : shown
@@ -141,7 +144,8 @@ function showRow(
   const pembagian = keyOfHandOut(one.handOut)
   const facts = [
     formatRupiah(sumBy(row, (part) => (standing === 'settled' ? part.line.paid : part.jumlah))),
-    !asked.daftar && (asked.shelters.get(one.signed.nama_id) || payee.fakta.alamat),
+    !asked.daftar && (asked.shelters.get(one.signed.nama_id) || payee.shown.alamat),
+    payee.hasMoved && !asked.daftar && say('anggaran.ragu.pindah'),
     !asked.daftar && standing !== 'settled' && handover,
     instructions.join(' '),
     standing === 'settled' && formatStanding(one),
@@ -155,13 +159,19 @@ function showRow(
   const isText = (said: unknown): said is string => typeof said === 'string' && said !== ''
   return {
     key,
-    nama: asked.daftar ? say('salur.kode', { kode: kodeOf(one.signed.nama_id) }) : payee.fakta.nama_lengkap,
+    nama: asked.daftar ? say('salur.kode', { kode: kodeOf(one.signed.nama_id) }) : formatPayeeName(payee),
     facts: facts.filter(isText),
     doubts: doubts.filter(isText),
     gaps: [],
-    links: payment
-      ? [{ href: payoutAddress({ ...asked, pembagian }, 'tunai', { ralat: key }), text: say('salur.ralat') }]
-      : [],
+    links:
+      payment && mayTick(one, asked.daftar !== undefined)
+        ? [
+            {
+              href: payoutAddress({ ...asked, pembagian }, 'tunai', { ralat: key }),
+              text: say('salur.ralat'),
+            },
+          ]
+        : [],
     isUsual: withheld === null && (standing === 'out' || (standing === 'due' && !asked.hasSheet)),
     tanggal: payment?.tanggal_ragu === 'kosong' ? undefined : payment?.tanggal,
     collector,

@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
+import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 import { uuidArray } from '../../../platform/db/statements/by-ids.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { listAllLines } from '../../../core/kepesertaan/keputusan.ts'
@@ -38,7 +39,11 @@ export async function selectNames(
 ): Promise<Selection> {
   const sorted = await sortNamed(act, deps, state, roster, view)
   const all = [...sorted, ...roster.unnamed]
-  const sought = view.cari === '' ? null : await searchNames(act, state, roster, view.cari)
+  const search = (): Promise<Set<string>> => searchNames(act, state, roster, view.cari)
+  const sought =
+    view.cari === ''
+      ? null
+      : await (roster.moved.length > 0 ? withScope(act, SCOPE.movers, search) : search())
   const found = sought ? all.filter((id) => sought.has(id)) : all
   const filters = listFilters(act, state, roster)
   const isCounted = state.opened.every(({ periode }) => roster.groups.some((one) => one.periode === periode))

@@ -17,7 +17,7 @@ const MOST_ROWS = 20_000
 /** A programme's rows fall into parts, so that a change of one name fetches few. The draft has parts of its own. */
 const PART = sql`((uuid_hash(nama_id) & 63) * 2 + (sk_id is null)::int)`
 const ROW_HASH = sql`hash_record_extended(row(nama_id, sk_id, keluarga_id, individu_id, ganti_id, petugas_id,
-  versi, nilai, mulai_tahap, sampai_tahap, berjalan, rekening_enc, kode_desa), 0)`
+  versi, nilai, mulai_tahap, sampai_tahap, berjalan, rekening_enc, kriteria_enc, kode_desa), 0)`
 
 interface Kept {
   /** Each part's rows, by their checksum. */
@@ -79,10 +79,12 @@ function rowsSql({ kode_kabkota, anggaran_id }: Anggaran): RawBuilder<unknown> {
 }
 
 /** A row as JSON, which has bytes as `\x` and hex digits. */
-type Sent = Omit<Nama, 'rekening_enc'> & { rekening_enc: string | null }
+type Sent = Omit<Nama, Sealed> & Record<Sealed, string | null>
+type Sealed = 'rekening_enc' | 'kriteria_enc'
 
 function readNama(row: Sent): Nama {
-  return { ...row, rekening_enc: row.rekening_enc ? Buffer.from(row.rekening_enc.slice(2), 'hex') : null }
+  const read = (hex: string | null): Buffer | null => (hex ? Buffer.from(hex.slice(2), 'hex') : null)
+  return { ...row, rekening_enc: read(row.rekening_enc), kriteria_enc: read(row.kriteria_enc) }
 }
 
 function keep({ anggaran_id }: Anggaran, own: Kept): void {

@@ -11,6 +11,7 @@ import type { Choice } from '../../../core/perkara/look.ts'
 import { type FormBody, sayFault } from '../../../core/perkara/office/form-state.ts'
 import type { PageDeps } from '../../../core/perkara/office/page-deps.ts'
 import { programAddress } from '../../program/public.ts'
+import { hasKriteria, listKriteriaChoices } from '../kriteria/say-kriteria.ts'
 import { listHeirs } from '../look-anggaran.ts'
 import type { State } from '../own-anggaran.ts'
 import { formatTahap } from '../say-anggaran.ts'
@@ -100,7 +101,11 @@ async function listFields(
   if (change === 'hentikan') return [round]
   const plain = (field: OfficeKey): Field => ({ field, label: say(field) })
   const account = anggaran.lewat === 'bank' ? [plain('nama_bank'), plain('nomor_rekening')] : []
-  if (change === 'ubah') return [plain('nilai_penerima'), ...account, round]
+  const unchosen = { value: '', text: say(change === 'ubah' ? 'kriteria_blt.tetap' : 'kriteria_blt.belum') }
+  const kriteria = hasKriteria(anggaran)
+    ? [{ ...plain('kriteria_blt'), choices: [unchosen, ...listKriteriaChoices()] }]
+    : []
+  if (change === 'ubah') return [plain('nilai_penerima'), ...account, ...kriteria, round]
   const cari = String(body[`cari.${row.individu_id}`] ?? '').trim()
   const found = cari === '' ? [] : await readCandidates(act, deps, state, cari)
   const choices = [
@@ -115,6 +120,7 @@ async function listFields(
     { ...plain('calon_id'), choices },
     { field: 'cari', label: say('daftar_nama.orang_lain') },
     ...account,
+    ...kriteria,
     round,
   ]
 }
@@ -135,7 +141,7 @@ function Person(props: {
     <div class="card" id={`orang-${row.individu_id}`}>
       <fieldset>
         <legend>
-          <Marked text={[nama, payee?.fakta.alamat].filter(Boolean).join(' · ')} />
+          <Marked text={[nama, payee?.shown.alamat].filter(Boolean).join(' · ')} />
         </legend>
         <input type="hidden" name="pilih" value={row.individu_id} />
         {fault && <span class="galat">{sayFault(fault)}</span>}

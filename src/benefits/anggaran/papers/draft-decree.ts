@@ -150,6 +150,7 @@ const CHANGES: Readonly<Record<Change, string>> = {
   added: 'ditambahkan',
   replaced: 'diganti dengan penerima lain',
   altered: 'diubah besaran bantuan atau rekeningnya',
+  regrounded: 'diubah kriterianya',
   ended: 'dihentikan bantuannya',
 }
 

@@ -10,6 +10,7 @@ import {
   listDicta,
   listGrounds,
 } from '../../../core/export/decree/decree.ts'
+import { formatPayeeName } from '../../../core/kepesertaan/open-payees.ts'
 import type { Content, Row } from '../../../core/export/write-file.ts'
 import { holderOfNama, type Nama, rateOf } from '../../../core/kepesertaan/keputusan.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
@@ -17,6 +18,7 @@ import { formatRupiah } from '../../pembayaran/public.ts'
 import { formatRounds, sayUnnamed } from '../say-anggaran.ts'
 import { draftDecree } from './draft-decree.ts'
 import { type Annex, changeOf, type Entry } from './read-annex.ts'
+import { hasKriteria, sayKriteriaBlt } from '../kriteria/say-kriteria.ts'
 import { formatNikAndCard } from '../say-payable.ts'
 
 const TEMPLATE = readFileSync(new URL('keputusan.typ', import.meta.url), 'utf8')
@@ -28,11 +30,21 @@ const COLUMNS = [
   ['Jumlah per tahap', 14],
   ['Keterangan', 22],
 ] as const
+const BLT_COLUMNS = [
+  ['No.', 5],
+  ['Nama', 19],
+  ['NIK dan nomor KK', 25],
+  ['Alamat', 18],
+  ['Jumlah per tahap', 14],
+  ['Kriteria', 18],
+  ['Keterangan', 17],
+] as const
 
 /** The annex as a PDF. `hasDecree`: the decree's text comes first, with dots for its blanks. */
 export function printAnnex(annex: Annex, wilayah: WilayahList, hasDecree: boolean): Content {
+  const columns = hasKriteria(annex.anggaran) ? BLT_COLUMNS : COLUMNS
   return {
-    tables: [{ name: 'Lampiran', columns: COLUMNS, rows: showIn('id', () => listRows(annex, wilayah)) }],
+    tables: [{ name: 'Lampiran', columns, rows: showIn('id', () => listRows(annex, wilayah)) }],
     print: { template: TEMPLATE, data: () => describePages(annex, hasDecree) },
   }
 }
@@ -44,13 +56,15 @@ function listRows(annex: Annex, wilayah: WilayahList): Row[] {
   return entries
     .toSorted((a, b) => keyOf(a.nama).localeCompare(keyOf(b.nama), 'id'))
     .map(({ nama, old }, at) => {
-      const { fakta } = payees.get(nama.nama_id) ?? {}
+      const payee = payees.get(nama.nama_id)
+      const kriteria = payee && nama.berjalan ? sayKriteriaBlt(payee.kriteria) : ''
       const cells = [
         at + 1,
-        fakta?.nama_lengkap ?? sayUnnamed(anggaran),
-        fakta ? formatNikAndCard(fakta.nik, annex.cards.get(nama.individu_id)) : '',
-        fakta ? [fakta.alamat ?? [], wilayah.nama(fakta.kode_desa)].flat().join(', ') : '',
+        payee ? formatPayeeName(payee) : sayUnnamed(anggaran),
+        payee ? formatNikAndCard(payee, annex.cards.get(nama.individu_id)) : '',
+        payee ? [payee.fakta.alamat ?? [], wilayah.nama(payee.fakta.kode_desa)].flat().join(', ') : '',
         nama.berjalan ? formatAmount(annex, nama) : '',
+        ...(hasKriteria(anggaran) ? [kriteria] : []),
         formatRemark(annex, { nama, old }),
       ]
       const named = [nama, old ?? []].flat().filter(({ nama_id }) => payees.has(nama_id))
@@ -73,12 +87,13 @@ function formatAmount({ anggaran, earlier, sk }: Annex, { nilai, mulai_tahap, sa
 
 function formatRemark({ anggaran, payees }: Annex, entry: Entry): string {
   const { nama, old } = entry
-  const oldName = old && payees.get(old.nama_id)?.fakta.nama_lengkap
+  const replaced = old && payees.get(old.nama_id)
   const rekening = nama.berjalan && payees.get(nama.nama_id)?.rekening
   const changes = {
     added: '',
-    replaced: `Menggantikan ${oldName ?? 'penerima sebelumnya'}`,
+    replaced: `Menggantikan ${replaced ? formatPayeeName(replaced) : 'penerima sebelumnya'}`,
     altered: 'Diubah',
+    regrounded: 'Kriteria diubah',
     ended: 'Dihentikan',
   }
   const said = [
@@ -107,7 +122,9 @@ function describePages(annex: Annex, hasDecree: boolean): object {
     daftar: decree.amends ? 'Daftar perubahan penerima' : 'Daftar penerima',
     jumlah: `Lampiran ini memuat ${spellCount(entries.length)} penerima${worth}.`,
     catatan: anggaran.kode_desa
-      ? ''
+      ? hasKriteria(anggaran)
+        ? 'Kriterianya bersifat pribadi, jadi lampiran ini tidak untuk ditempel.'
+        : ''
       : 'Orang yang dilindungi, bila ada, tidak disebut dan tidak dihitung di sini.',
   }
 }

@@ -36,7 +36,7 @@ export interface Entry {
 }
 
 /**
- * Of a frozen or confirmed decree. A regency's leaves out sealed people; in a village's they look like movers.
+ * Of a frozen or confirmed decree. A regency's leaves out sealed people; in a village's they keep a row without a name.
  * Problem halaman.tidak_ada.
  */
 export async function readAnnex(
@@ -98,10 +98,16 @@ function sumEntries(anggaran: Anggaran, rulings: readonly Keputusan[], entries: 
   return sum(paid)
 }
 
-export type Change = 'added' | 'replaced' | 'altered' | 'ended'
+export type Change = 'added' | 'replaced' | 'altered' | 'regrounded' | 'ended'
 
 export function changeOf({ nama, old }: Entry): Change {
   if (!nama.berjalan) return 'ended'
   if (!old) return 'added'
-  return old.individu_id === nama.individu_id ? 'altered' : 'replaced'
+  if (old.individu_id !== nama.individu_id) return 'replaced'
+  // what a change leaves alone keeps its bytes
+  const isKept = (column: 'rekening_enc' | 'kriteria_enc'): boolean =>
+    old[column]?.toString('hex') === nama[column]?.toString('hex')
+  return old.nilai === nama.nilai && isKept('rekening_enc') && !isKept('kriteria_enc')
+    ? 'regrounded'
+    : 'altered'
 }

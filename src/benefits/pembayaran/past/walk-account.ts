@@ -5,7 +5,13 @@ import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 import { type Book, openBook } from '../reconcile/book.ts'
 import { type Finding, isRepeat, type Line } from '../reconcile/line.ts'
 import { isInOutsideSums } from '../reconcile/count-periods.ts'
-import { levelFor, type Run, selectVisible, withoutComplaints } from '../reconcile/walk-lines.ts'
+import {
+  levelFor,
+  type Run,
+  selectMovers,
+  selectVisible,
+  withoutComplaints,
+} from '../reconcile/walk-lines.ts'
 import { reconcile } from '../reconcile/reconcile.ts'
 import type { TracedFinding, TracedLine } from './trace-findings.ts'
 import { walkWithPast } from './walk-past.ts'
@@ -15,6 +21,7 @@ import type { Scheme } from '../reconcile/scheme.ts'
 /** Who reads the account, and of which programme. */
 interface Reader {
   actor: Actor
+  luar: Act['luar']
   scheme: Scheme
 }
 
@@ -64,11 +71,14 @@ async function hasDispute(act: Act, reader: Reader, book: Book): Promise<boolean
     )
 }
 
-function selectLine({ actor, scheme }: Reader, line: TracedLine): AccountLine[] {
+function selectLine(reader: Reader, line: TracedLine): AccountLine[] {
+  const { actor, scheme } = reader
   const heard = withoutComplaints(line, ({ isUnheard }: TracedFinding) => !isUnheard)
   const [visible] = selectVisible(actor, scheme, [heard])
-  if (!visible)
-    return isInOutsideSums(scheme, line) ? [{ ...line, shown: 'gone', findings: [], counted: [] }] : []
+  if (!visible) {
+    const shown = selectMovers(reader, scheme, [line]).length > 0 ? 'named' : 'gone'
+    return isInOutsideSums(scheme, line) ? [{ ...line, shown, findings: [], counted: [] }] : []
+  }
   const isCounted = ({ jenis }: Finding): boolean =>
     seesProtected(actor) ||
     (jenis === 'tidak_sampai' && (actor.peran === 'auditor' || !scheme.anggaran?.kode_desa))

@@ -1,5 +1,6 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
+import { isVillageRegister } from '../../../platform/db/installation/pihak.ts'
 import { withPlan } from '../../../platform/db/plans.ts'
 import { levelOf } from '../../../platform/db/protection.ts'
 import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
@@ -86,6 +87,16 @@ export function selectVisible<T extends Line>(actor: Actor, scheme: Scheme, line
     recorder?.petugas_id !== actor.petugas_id &&
     (HEAR_COMPLAINTS.includes(actor.peran) || owner === actor.peran)
   return actor.peran === 'sistem' ? visible : visible.map((line) => withoutComplaints(line, isHeard))
+}
+
+/** The lines that `selectVisible` hides and a village's own register still names: a mover's. Their findings stay the head's. */
+export function selectMovers<T extends Line>(
+  reader: Pick<Act, 'actor' | 'luar'>,
+  scheme: Scheme,
+  lines: readonly T[],
+): T[] {
+  if (!isVillageRegister(reader) || levelFor(reader.actor, scheme) > 0) return []
+  return lines.filter(({ segel }) => segel === 1).map((line) => ({ ...line, findings: [] }))
 }
 
 const PRICED_BY_HEALTH: ReadonlySet<string> = new Set(
