@@ -7183,6 +7183,7 @@ create table anggaran_nama (
   rekening_enc bytea,
   kode_desa text not null,
   kode_kabkota text not null,
+  kriteria_enc bytea,
   primary key (nama_id, kode_kabkota),
   check (kode_desa ~ '^[0-9]{10}$'),
   check (nilai > 0),

@@ -44,6 +44,8 @@ export const SCOPE = {
   typedAnswers: { 'app.peran': 'sistem' },
   /** A decree holds every name. Only those that the session may know may reach the answer. */
   decrees: ALL_CASES,
+  /** A village's own register keeps the name of a recipient who has moved away. It shows no sealed person. */
+  movers: { 'app.desa': '', 'app.segel': '1' },
   /** A report of a death or move may lie where the reader can't look. Only its kind, and who confirms it, may reach the answer. */
   goneReports: ALL_CASES,
   /** Allows confirming a decree of a programme made by form, and booking its rounds. */

@@ -55,7 +55,10 @@
 == Pendapat lain tentang musyawarah atau daftarnya
 #if isi.beda_pendapat == "" [Tidak ada.] else { isi.beda_pendapat }
 
-#block(breakable: false, above: 2em)[
+// The signatures never stand on a page without saying what is signed.
+#block(breakable: false, above: 1.5em)[
+  Demikian #judul nomor #isi.nomor tanggal #isi.tanggal ini dibuat. Disepakati: #isi.sepakat.jumlah. Tidak disepakati: #isi.tidak.jumlah.
+  #v(0.6em)
   #let tanda(jabatan) = [#jabatan #v(1.8cm) #pdf.artifact(line(length: 80%, stroke: 0.5pt))]
   #grid(
     columns: (1fr, 1fr), row-gutter: 1.2em,

@@ -27,19 +27,7 @@
 #v(0.6em)
 #for (nama, nilai) in isi.tentang [#strong(nama): #nilai \ ]
 
-#{
-  set text(size: ukuran)
-  table(
-    stroke: 0.5pt,
-    inset: 4pt,
-    columns: kolom.map(((_, lebar)) => lebar * 1fr),
-    table.header(..kolom.map(((nama, _)) => strong(nama))),
-    ..baris.flatten().map(sel => table.cell(breakable: false, sel)),
-  )
-}
-
-#v(1em)
-#block(breakable: false, width: 100%, grid(
+#let tanda = text(size: 10.5pt, grid(
   columns: (1fr, 7cm, 1fr, 7cm, 1fr),
   ..isi.tanda.map(satu => ([], if satu != none [
     #satu.atas \ #satu.jabatan
@@ -47,3 +35,20 @@
     #strong(satu.nama)
   ])).flatten(),
 ))
+
+#{
+  set text(size: ukuran)
+  table(
+    stroke: 0.5pt,
+    inset: 4pt,
+    columns: kolom.map(((_, lebar)) => lebar * 1fr),
+    table.header(..kolom.map(((nama, _)) => strong(nama))),
+    ..baris.slice(0, calc.max(0, baris.len() - 1)).flatten().map(sel => table.cell(breakable: false, sel)),
+    // A footer does not break, so the signatures never stand on a page without a name.
+    table.footer(
+      repeat: false,
+      ..baris.last(default: ()),
+      table.cell(colspan: kolom.len(), stroke: (x: none, bottom: none), inset: (x: 0pt, top: 0.8cm), tanda),
+    ),
+  )
+}

@@ -94,6 +94,7 @@ export const COLUMNS = {
     rekening_enc: 'bytea',
     kode_desa: 'text',
     kode_kabkota: 'text',
+    kriteria_enc: 'bytea',
   },
   anggaran_sk: {
     sk_id: 'uuid',

@@ -52,6 +52,12 @@ for (const step of document.querySelectorAll('[data-tombol]')) {
   addEventListener('pageshow', name)
 }
 
+// Of two boxes in a row that contradict each other, ticking one clears the other.
+addEventListener('change', ({ target }) => {
+  if (!target.checked || !target.dataset.lawan) return
+  target.closest('li').querySelector(`[name=${target.dataset.lawan}]`).checked = false
+})
+
 // The text changes with the chosen reason until the officer edits it.
 for (const select of document.querySelectorAll('select[name$=alasan]')) {
   const words = select.form.elements[select.name.replace(/alasan$/, 'kata')]

@@ -145,7 +145,7 @@ export const PEOPLE: Declarations = {
       to: { nomor: ERASED },
     },
   },
-  anggaran_nama: { keyed: { records: 'rekening_enc' } },
+  anggaran_nama: { keyed: { records: 'rekening_enc kriteria_enc' } },
   penetapan_butir: { stays: 'sejak alasan keraguan' },
   hak: { stays: 'sebab nilai_enc' },
   indikator_daftar: { custom: { columns: 'individu_ids keluarga_ids', erase: eraseKeptLists } },
