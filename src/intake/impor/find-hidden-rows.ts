@@ -30,9 +30,13 @@ export async function findHiddenRows(
   return new Set(secret.filter((baris) => mendings.has(baris) || isStored(baris)))
 }
 
-/** With the children whom a row covers. */
-async function listSecretRows({ kamus, tanggal }: Impor, records: ReadRecords): Promise<number[]> {
-  const cards = await findCovering(records)
+/** With the children whom a row covers. `takesFamily`: with the whole family of every secret row. */
+export async function listSecretRows(
+  { kamus, tanggal }: Impor,
+  records: ReadRecords,
+  takesFamily = false,
+): Promise<number[]> {
+  const cards = await findCovering(records, takesFamily)
   const secret: number[] = []
   let isSecretRecord: ((cells: readonly string[]) => boolean) | undefined
   for await (const batch of records())
@@ -47,7 +51,10 @@ async function listSecretRows({ kamus, tanggal }: Impor, records: ReadRecords): 
       isSecretRecord = (row) => {
         const read = readBaris(row)
         const isCovered = cards.has(familyKey(read.no_kk, row, extra))
-        return isSecret(coverChild({ read, wish: readWish(row, extra) }, isCovered, tanggal))
+        return (
+          (takesFamily && isCovered) ||
+          isSecret(coverChild({ read, wish: readWish(row, extra) }, isCovered, tanggal))
+        )
       }
     }
   return secret

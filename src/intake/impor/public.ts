@@ -4,7 +4,7 @@
 export { describeImpor } from './describe-impor.ts'
 export { handOverFiles } from './hand-over-impor.ts'
 export { checkUsulan, imporUsulan, type ImporUsulanInput, type ImporUsulanReport } from './impor-usulan.ts'
-export { mayTake, PAYMENTS_FORM } from './lead-impor.ts'
+export { mayTake, NO_SOURCE, PAYMENTS_FORM } from './lead-impor.ts'
 export { imporRegister } from './register/impor-register.ts'
 export { mayImport } from './run-impor.ts'
 export { createImporFiles } from './store/impor-files.ts'
@@ -61,6 +61,7 @@ export { absentWork } from './beda/look-gone.ts'
 export { aboutGroup, groupsWork } from './beda/look-groups.ts'
 export {
   findFileDeaths,
+  findListedRecipients,
   findNamedRecipients,
   type StoredBeda,
   undecidedGoneSql,

@@ -52,6 +52,7 @@ import { findAbsences } from './compare/find-absent.ts'
 import { groupSecondCards } from './compare/group-second-cards.ts'
 import { openCards } from './store/given-cards.ts'
 import { placeRegistered } from './susunan/find-homes.ts'
+import { dropSecretRows } from './drop-secret-rows.ts'
 
 export interface ImporInput {
   /** The file's bytes; the stream is read once. */
@@ -201,12 +202,13 @@ async function takeSteps(
   run: ImporRun,
   actor: Actor,
   begun: Impor,
-  source: FileSource,
+  sent: FileSource,
   onProgress?: Progress,
 ): Promise<Impor> {
   const reread = () => run.act((act) => getImpor(act, begun.impor_id))
-  const { impor: settled } = await settleSusunan(run, begun, source)
+  const { impor: settled } = await settleSusunan(run, begun, sent)
   if (settled.tahap === 'disusun') return settled
+  const source = settled.tahap === 'diperiksa' ? await dropSecretRows(run, settled, sent) : sent
   if (settled.tahap === 'diperiksa') await checkStep(run, actor, settled, source)
   const checked = await reread()
   if (checked.tahap === 'ditinjau' || checked.tahap === 'disusun') return checked

@@ -5,10 +5,10 @@ import { getSubjectKey } from '../../../platform/keys/keys-store.ts'
 import { fileKeyIdOf, type Impor, isChecked } from '../store/impor-store.ts'
 import type { ImporRun } from '../store/impor-run.ts'
 import { withDoubted } from '../compare/count-people.ts'
-import type { Account } from './account.ts'
+import { type Account, tellRow } from './account.ts'
 import { tellImpor } from './tell-account.ts'
 import { formatAssumed } from '../../../core/table/table-assumed.ts'
-import { say } from '../../../platform/lib/language.ts'
+import { say, sayText } from '../../../platform/lib/language.ts'
 
 const cellOf = ({ impor_id }: Impor) => ({ table: 'impor', column: 'rincian_enc', id: impor_id })
 
@@ -41,7 +41,7 @@ export async function openAccount(
   const told = [
     ...tellImpor(account, { ...impor, wilayah: run.wilayah }, isPage),
     ...formatAssumed(impor.susunan?.diandaikan ?? [], account.columns),
-    ...(isPage ? [] : formatHold(impor)),
+    ...(isPage ? [] : [...formatHold(impor), ...formatSecretRows(impor, account)]),
   ]
   return { account, told }
 }
@@ -54,4 +54,11 @@ export function formatHold({ susunan, tahap, tujuan, dihapus_pada, terdaftar_sej
   const unlisted = terdaftar_sejak && why === 'tanya' ? [say('berkas_ditahan.terdaftar')] : []
   const held = susunan.baris_ditahan && why !== 'diganti' ? 'baris' : tujuan
   return [say(`berkas_ditahan.${why}`, { tujuan: held }), ...unlisted, ...misread]
+}
+
+/** Which rows a village's own register has not taken, and where their people can go. */
+export function formatSecretRows({ baris_rahasia }: Impor, account: Account | null): string[] {
+  if (!baris_rahasia) return []
+  const baris = baris_rahasia.map((one) => tellRow(account, one)).join(', ')
+  return [say('register_desa.rahasia.baris', { baris }), sayText('masalah.desa.rahasia.langkah')]
 }

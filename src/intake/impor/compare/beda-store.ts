@@ -422,3 +422,19 @@ export async function findNamedRecipients(
     ),
   )
 }
+
+/** The people in whose rows these files bring aid, in the order of the rows. */
+export async function findListedRecipients(
+  act: Act,
+  imporIds: readonly string[],
+): Promise<{ individu_id: string; keluarga_id: string | null; programs: readonly string[] }[]> {
+  const rows = await findBeda(
+    act,
+    sql`b.impor_id = any (${imporIds}::uuid[]) and b.hal = 'bantuan' and not b.ditarik order by b.baris`,
+  )
+  return rows.map(({ individu_id, keluarga_id, menjadi }) => ({
+    individu_id,
+    keluarga_id,
+    programs: menjadi.program ?? [],
+  }))
+}

@@ -24,7 +24,7 @@ import { countRefused, countsOf } from './tell-counts.ts'
 import { lookDifferences } from '../../../core/perkara/differences.ts'
 import { Sections } from '../../../core/perkara/sections.tsx'
 import type { FileDifferences } from '../compare/read-differences.ts'
-import { formatHold } from '../account/account-store.ts'
+import { formatHold, formatSecretRows } from '../account/account-store.ts'
 import { isReplaced, isUnconfirmed } from '../store/held-files.ts'
 import { formatHeld } from '../account/tell-account.ts'
 import { formatUnanswered } from '../check/sheet-checks.ts'
@@ -173,6 +173,7 @@ export function ImporPage(props: ImporProps) {
       <SummaryList
         rows={[{ key: 'Keadaan', value: tellState(impor, isLeft, pending, takeBack?.tarik) }, ...counts]}
       />
+      {impor.baris_rahasia && <InsetText>{formatSecretRows(impor, props.account).join(' ')}</InsetText>}
       <Held {...props} />
       {!takeBack?.tarik?.menentukan && <Said {...props} />}
       {takeBack && <TakeBackSection {...takeBack} at={IMPOR} impor={impor} />}

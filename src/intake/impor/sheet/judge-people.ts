@@ -16,6 +16,8 @@ import { type Batch, withFacts } from '../store/read-batches.ts'
 import { storedOf } from '../store/stored-store.ts'
 import { type Compared, describeRow } from './describe-row.ts'
 import type { Verdict, Verdicts } from './verdict.ts'
+import { isVillageRegister } from '../../../platform/db/installation/pihak.ts'
+import { isSecretRow } from '../read/values/wish.ts'
 
 /** For a file of people, in the order of `checkRecords`: the comparison, then the rules about several rows. */
 export async function judgePeople(
@@ -35,9 +37,12 @@ export async function judgePeople(
     splitRepeated(due.filter(({ read }) => impor.tujuan === 'register' || read.nik_well_formed)).repeated,
   )
   const held = new Set(keys.taken)
+  const isVillage = await run.act(async (act) => isVillageRegister(act))
   return new Map(
     compared.map((one): [number, Verdict] => {
       const { row, matches, found } = one
+      if (isVillage && isSecretRow(row))
+        return [row.baris, { kind: 'keluar', texts: [say('register_desa.rahasia.hasil')] }]
       const meant = [matches.known.get(row) ?? matches.doubted.get(row) ?? []].flat()
       const people = [...meant.filter((who) => isPlain([row, who])), ...found.map(({ person }) => person)]
       const verdict = { ...describeRow(one, repeated.has(row)), ...describeTaken(one, held) }

@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto'
+import { Readable } from 'node:stream'
 import { DAY_MS } from '../../../platform/lib/duration.ts'
 import { seal, unseal } from '../../../platform/keys/cipher.ts'
 import type { SubjectKey } from '../../../platform/keys/keys.ts'
@@ -30,6 +31,8 @@ export interface ImporFiles {
    * another import.
    */
   read(impor_id: string, key: SubjectKey): (() => AsyncIterable<Buffer>) & Unsealing
+  /** Puts other content in its place, all or nothing. */
+  replace(impor_id: string, key: SubjectKey, chunks: AsyncIterable<Buffer>): Promise<void>
   remove(impor_id: string): Promise<void>
   /** Ids of imports whose files are older than a day. */
   listOld(now: Date): Promise<string[]>
@@ -58,6 +61,11 @@ export function createImporFiles(db: FileDb): ImporFiles {
         readOnce(() => openPieces(db, impor_id, key)),
         { unseal: (text: string) => unsealBeside(impor_id, key, text) },
       ),
+    async replace(impor_id, key, chunks) {
+      // read first: the old file needs a connection of its own
+      const whole = Readable.from(await Array.fromAsync(chunks))
+      await db.pekerja.transaction().execute((pekerja) => replaceImporFile({ pekerja }, impor_id, key, whole))
+    },
     remove,
     async listOld(now) {
       const names = await listOlderFiles(db, START, new Date(now.getTime() - DAY_MS))

@@ -77,6 +77,8 @@ export interface Impor {
   kunci_id: string | null
   /** When an erasure last changed its file. Since then the file holds the rows that were read, or is destroyed. */
   dihapus_pada: Date | null
+  /** The rows that `dropSecretRows` has emptied. */
+  baris_rahasia: number[] | null
   kode_wilayah: string
   kode_kabkota: string
 }

@@ -76,8 +76,8 @@ export function withoutSecret(records: ReadRecords): ReadRecords {
   }
 }
 
-/** The families of a file that have a row with `ya`, by `familyKey`. */
-export async function findCovering(records: ReadRecords): Promise<ReadonlySet<string>> {
+/** The families of a file that have a row with `ya`, by `familyKey`. `isAny`: or any other secret row. */
+export async function findCovering(records: ReadRecords, isAny = false): Promise<ReadonlySet<string>> {
   const cards = new Set<string>()
   let read: AskReader | null = null
   for await (const batch of records())
@@ -85,7 +85,8 @@ export async function findCovering(records: ReadRecords): Promise<ReadonlySet<st
       if (!read && !readExtraColumns(cells).has('tersegel')) return cards
       const asked = read?.(cells)
       read ??= askReader(cells)
-      if (asked?.wish.tersegel === 'ya' && asked.family !== '') cards.add(asked.family)
+      if (asked?.family && (isAny ? isSecret(asked.wish) : asked.wish.tersegel === 'ya'))
+        cards.add(asked.family)
     }
   return cards
 }
