@@ -17,6 +17,7 @@ import {
 import { placeOf } from './place.ts'
 import { SEALED_FACTS, type Sieve } from './sieve.ts'
 import { findAddressed } from '../../core/penduduk/addresses.ts'
+import { listedSinceSql } from '../../core/penduduk/listed-since.ts'
 
 type Sql = RawBuilder<unknown>
 
@@ -129,8 +130,8 @@ export async function peopleSql(
 ): Promise<{ rows: Sql; programs: string[] }> {
   const { merged } = circle
   const all = {
-    ...ownColumns(circle),
-    ...heldColumns(held, familySql(circle), sql`${listedSql(circle)} is not null`),
+    ...ownColumns(act, circle),
+    ...heldColumns(held, familySql(circle), sql`${listedSql(act, circle)} is not null`),
   }
   const chosen = Object.entries(all).flatMap(([name, value]) =>
     columns.has(name) ? sql`${value} as ${sql.ref(name)}` : [],
@@ -177,8 +178,8 @@ export function familySql({ merged }: Circle): Sql {
   return sql`coalesce(a.keluarga_id, ${merged ? sql`g.keluarga_id,` : sql``} i.individu_id)`
 }
 
-function listedSql({ merged }: Circle): Sql {
-  return merged ? sql`least(i.terdaftar_sejak, g.terdaftar_sejak)` : sql`i.terdaftar_sejak`
+function listedSql(act: Act, { merged }: Circle): Sql {
+  return merged ? sql`least(${listedSinceSql(act)}, g.terdaftar_sejak)` : listedSinceSql(act)
 }
 
 /**
@@ -198,7 +199,7 @@ export const SEALED_COLUMNS: Readonly<Record<string, Sql>> = {
   sakit_menahun: sql`coalesce(r.sakit_menahun, false)`,
 }
 
-function ownColumns(circle: Circle): Record<string, Sql> {
+function ownColumns(act: Act, circle: Circle): Record<string, Sql> {
   const ber_nik = circle.merged ? sql`(${HAS_NIK} or g.ber_nik is true)` : HAS_NIK
   return {
     ...SEALED_COLUMNS,
@@ -210,8 +211,8 @@ function ownColumns(circle: Circle): Record<string, Sql> {
     hidup: sql`true`,
     nama: sql`${NAME} collate "C"`,
     jenis_kelamin: sql`i.jenis_kelamin`,
-    terdaftar_sejak: listedSql(circle),
-    pernah_terdaftar: sql`${listedSql(circle)} is not null`,
+    terdaftar_sejak: listedSql(act, circle),
+    pernah_terdaftar: sql`${listedSql(act, circle)} is not null`,
     ber_nik,
     nik_sah: sql`case when ${ber_nik} then true end`,
     keluarga_id: familySql(circle),

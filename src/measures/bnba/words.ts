@@ -64,6 +64,7 @@ export function sayCell(key: ColumnKey, value: Value): string {
   if (value === null)
     return type === 'boolean' || type === 'code' || key === 'desil' ? say(`bnba.nilai.${UNKNOWN}`) : ''
   if (typeof value === 'object') return value.map(sayProgram).join(', ') || say('bnba.nilai.tanpa_bantuan')
+  if (key === 'terdaftar' && value === false) return say('bnba.nilai.terdaftar.tidak')
   if (typeof value === 'boolean') return say(`bnba.nilai.${value ? 'ya' : 'tidak'}`)
   if (key === 'dusun') return sayHamlet(String(value))
   if (key === 'hubungan') return tellHubungan(Number(value))
