@@ -28,9 +28,10 @@ import { exportKeputusanDaerah } from './daerah/export-keputusan.ts'
 import { exportLampiranDaerah } from './daerah/export-lampiran.ts'
 import { runTakeBack } from '../../core/perkara/unggahan/take-back-file.ts'
 import { lookDesil, planDesil, TAKE_BACK_JOB, takeBackDesil } from './desil/take-back-desil.ts'
+import { exportDesilLetter } from './desil/export-desil-letter.ts'
 
 export const feature: Feature<{ sampel_per_10000: number }> = {
-  exports: [exportKeputusanDaerah, exportLampiranDaerah],
+  exports: [exportKeputusanDaerah, exportLampiranDaerah, exportDesilLetter],
   acts: [
     proposeDaerah,
     previewDaerah,
