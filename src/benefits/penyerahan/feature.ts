@@ -13,10 +13,10 @@ import { HAND_OVER_WORK } from './hand-over-work.ts'
 import { deliveryWork } from '../pbi/bpjs/deliver-bpjs.ts'
 import { exportPenyerahan } from './export-penyerahan.ts'
 import type { PageDeps } from '../../core/perkara/office/page-deps.ts'
-import { exportAgreedFamilies } from './dtsen/export-agreed.ts'
+import { exportAgreedFamilies, exportUntypedFamilies } from './dtsen/export-agreed.ts'
 
 export const feature: Feature<unknown, { office: PageDeps }> = {
-  exports: [exportPenyerahan, exportAgreedFamilies],
+  exports: [exportPenyerahan, exportAgreedFamilies, exportUntypedFamilies],
   acts: [recordIzin, preparePenyerahan, recordPenyerahan, assignPenyerahan, uploadTemplat, mapTemplat],
   nouns: { penyerahan: lookPenyerahan, izin: lookIzin },
   choices: { penyerahan_id: choosePenyerahan, penyerah_id: choosePenyerah },

@@ -4,7 +4,7 @@ import { inRegency } from '../../platform/db/citus.ts'
 import { noteEnglish, say } from '../../platform/lib/language.ts'
 import { formatShortTanggal } from '../../core/periode/calendar.ts'
 import type { Cell, Line, Lines, LookLines, Tone } from '../../core/perkara/look.ts'
-import { DECIDERS, splitPrograms } from '../../intake/usulan/public.ts'
+import { BPJS_REQUEST, DECIDERS, findUsulanRequests, splitPrograms } from '../../intake/usulan/public.ts'
 import { findFamilyRefusals } from './family-refusals.ts'
 import { readLines } from './line-orang.ts'
 import { formatFinding } from './kunjungan/look-tindak-lanjut.ts'
@@ -15,6 +15,7 @@ import { findFoundDisabilities } from '../../core/penduduk/ubahan/found-disabili
 import { listKriteria } from '../../core/penduduk/protection/readable-kriteria.ts'
 import { hidesPersonSql } from '../../core/perkara/secret.ts'
 import { hasOpenPairSql } from '../../records/ganda/pasangan-store.ts'
+import { isVillageRegister } from '../../platform/db/installation/pihak.ts'
 
 interface Row {
   perkara_id: string
@@ -36,6 +37,7 @@ export const lineUsulan: LookLines = async (act, perkara_ids, isOwnWork) => {
   const mayName = peran === 'operator_desa' || (isOwnWork && peran === 'petugas_lapangan')
   const people = await readLines(act, perkara_ids, 'daftar_usulan', mayName)
   if (people.lines.size === 0 || peran === 'petugas_lapangan') return people
+  if (isVillageRegister(act)) return withRefusals(act, await withRequests(act, people))
   if (!DECIDERS.includes(peran)) return withRefusals(act, people)
   const homeless = say('tanda_daftar.tanpa_rumah')
   const rows = await readRows(act, [...people.lines.keys()])
@@ -78,6 +80,17 @@ export const lineUsulan: LookLines = async (act, perkara_ids, isOwnWork) => {
     ...people.columns,
   ]
   return withRefusals(act, { columns, lines: new Map(lines) })
+}
+
+/** In its own register, a village meets and types by what is asked for. */
+async function withRequests(act: Act, { columns, lines }: Lines): Promise<Lines> {
+  const requests = await findUsulanRequests(act, [...lines.keys()])
+  const told = [...lines].map(([perkara_id, line]): [string, Line] => {
+    const { text = '', program, isSick } = requests.get(perkara_id) ?? {}
+    const cell = tagOf(text, isSick ? 'warn' : 'info', program === BPJS_REQUEST ? line.title : '')
+    return [perkara_id, { ...line, cells: [...line.cells, [cell]] }]
+  })
+  return { columns: [...columns, say('label.diusulkan')], lines: new Map(told) }
 }
 
 /** Adds a doubt to the cases whose relative was refused for a reason that concerns the household. */

@@ -78,4 +78,4 @@ export { requireSearched, whyRefusalWaits, whyUnheard } from './pertemuan/unmet-
 export { lookApproach } from './kunjungan/record-arahan.ts'
 export { type DtsenFindings, type DtsenSubject, readDtsenAnswers } from './kunjungan/dtsen-answers.ts'
 export type { DtsenAnswers } from './kunjungan/temuan-store.ts'
-export { findAgreedCases } from './musyawarah/musyawarah-names.ts'
+export { findAgreedCases, findUntypedCases } from './musyawarah/musyawarah-names.ts'

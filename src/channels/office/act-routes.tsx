@@ -148,7 +148,7 @@ function alonePage(deps: OfficeDeps, path: string, declared: CaseAct | OfficeAct
 /** What an officer should know before filling in the form. */
 async function lookBefore(act: Act, { tindakan, fields }: CaseAct | OfficeAct): Promise<Section[]> {
   if ('berkas_pembayaran' in fields) return [PAYMENT_COLUMNS]
-  if (isVillageRegister(act) && /^(start|propose)Keluarga$/.test(tindakan))
+  if (isVillageRegister(act) && /^((start|propose)Keluarga|request(Desil|Bpjs))$/.test(tindakan))
     return [
       { title: say('register_desa.rahasia.judul'), rows: [[say('register_desa.rahasia')]], isWordy: true },
     ]

@@ -1,4 +1,11 @@
-import { completeUsulan, listUsulan, mergeUsulan, requestCompletion, withdrawUsulan } from './small-acts.ts'
+import {
+  completeUsulan,
+  listUsulan,
+  mergeUsulan,
+  requestCompletion,
+  skipMusyawarah,
+  withdrawUsulan,
+} from './small-acts.ts'
 import { submitLapangan } from './submit-lapangan.ts'
 import { skipVisit, submitPendataan } from './submit-pendataan.ts'
 import { submitUsulan } from './submit-usulan.ts'
@@ -14,6 +21,7 @@ export const USULAN_INTAKE = {
   requestCompletion,
   completeUsulan,
   listUsulan,
+  skipMusyawarah,
   withdrawUsulan,
   mergeUsulan,
 }

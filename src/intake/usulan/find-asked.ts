@@ -37,6 +37,20 @@ export async function findOpenlyAsked(
   return rows
 }
 
+/** The open proposal for this programme that one of these people has. Secret ones are left out. */
+export async function findOpenRequest(
+  { tx }: Pick<Act, 'tx'>,
+  people: readonly { records: readonly string[] }[],
+  program: string,
+): Promise<{ perkara_id: string; status: string } | null> {
+  const { rows } = await sql<{ perkara_id: string; status: string }>`
+    select p.perkara_id, p.status from perkara p
+    where p.individu_id = any (${people.flatMap(({ records }) => records)}::uuid[]) and ${inRegency(tx, 'p')}
+      and p.tenggat is not null and ${asksForSql([program])} and not ${hidesPersonSql()}
+    order by p.created_at, p.perkara_id limit 1`.execute(tx)
+  return rows[0] ?? null
+}
+
 /** A person's open proposals for a programme, and `also_id` even if it is closed. Secret ones are left out. */
 export async function findAskingFor(
   { tx }: Pick<Act, 'tx'>,

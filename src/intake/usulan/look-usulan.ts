@@ -25,6 +25,9 @@ import { KODE } from './record-nik-elsewhere.ts'
 import { usulan } from './steps.ts'
 import { messageCell } from './submit-usulan.ts'
 import { hidesPerson } from '../../core/perkara/secret.ts'
+import { isVillageRegister } from '../../platform/db/installation/pihak.ts'
+import { listedSinceSql } from '../../core/penduduk/listed-since.ts'
+import { findUsulanRequests } from './requests.ts'
 
 /** The purpose of opening the data; the person can read it. */
 const PURPOSE: Keperluan = 'usulan'
@@ -61,10 +64,12 @@ export async function lookUsulan(
   const isOffice = isDecider || act.actor.peran === 'operator_desa'
   const listed = isOffice && rinci.jenis_usulan === 'masuk_dtks' ? await findListed(act, perkara) : null
   const nik = (await findMergedNik(act, fakta.individu_id)) ?? fakta.nik
-  const person = [tellPerson({ ...fakta, nik }, rinci, { isCompared: isDecider, listed })]
+  const own = isVillageRegister(act) ? await findUsulanRequests(act, [perkara.perkara_id]) : null
+  const asked = own?.get(perkara.perkara_id)?.text ?? formatAsked(rinci)
+  const person = [tellPerson({ ...fakta, nik }, rinci, { isCompared: isDecider, listed, asked })]
   if (isDecider && (await isNikElsewhere(act, perkara))) person[0]?.rows.push(tellNikElsewhere())
   if (hidesPerson(perkara)) person[0]?.rows.push(tellReach())
-  const look = { title: shownName(fakta), asked: formatAsked(rinci), words: WORDS }
+  const look = { title: shownName(fakta), asked, words: WORDS }
   if (!PERAN_FOTO.includes(act.actor.peran)) return { ...look, sections: person, isReported: false }
   const catatan = await findCatatan(act, usulan, perkara)
   const form = catatan.find(({ jenis }) => jenis === 'pernyataan')
@@ -132,11 +137,11 @@ export const WORDS = Object.fromEntries(
 )
 
 /** The month since which the person is listed, perhaps under the record that theirs was merged into; null if they are not. */
-async function findListed({ tx }: Act, { individu_id, kode_kabkota }: Perkara): Promise<string | null> {
+async function findListed(act: Act, { individu_id, kode_kabkota }: Perkara): Promise<string | null> {
   const { rows } = await sql<{ sejak: string | null }>`
-    select coalesce(r.terdaftar_sejak, i.terdaftar_sejak) as sejak from individu i
+    select coalesce(r.terdaftar_sejak, ${listedSinceSql(act)}) as sejak from individu i
     left join individu r on r.individu_id = i.digabung_ke and r.kode_kabkota = i.kode_kabkota
-    where i.individu_id = ${individu_id} and i.kode_kabkota = ${kode_kabkota}`.execute(tx)
+    where i.individu_id = ${individu_id} and i.kode_kabkota = ${kode_kabkota}`.execute(act.tx)
   return rows[0]?.sejak ?? null
 }
 
@@ -149,8 +154,8 @@ async function findMergedNik(act: Act, individu_id: string): Promise<string | nu
 /** `isCompared`: who the person is stands beside the registers (`declared`). */
 function tellPerson(
   fakta: IndividuVersi,
-  { jenis_usulan, program, kembaran }: Usulan,
-  { isCompared, listed }: { isCompared: boolean; listed: string | null },
+  { kembaran }: Usulan,
+  { isCompared, listed, asked }: { isCompared: boolean; listed: string | null; asked: string },
 ): Section & { rows: (readonly Cell[])[] } {
   const unknown = say('sebutan.belum_diketahui')
   const twin = {
@@ -168,7 +173,7 @@ function tellPerson(
   return {
     title: say('label.orangnya'),
     rows: [
-      [say('label.diusulkan'), formatAsked({ jenis_usulan, program })],
+      [say('label.diusulkan'), asked],
       ...(listed === null
         ? []
         : [

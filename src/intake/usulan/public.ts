@@ -4,7 +4,7 @@
 export { USULAN_INTAKE } from './case-acts.ts'
 export { REFUSED } from './citizen.ts'
 export type { Usulan } from './details.ts'
-export { completeUsulan, listUsulan, withdrawUsulan } from './small-acts.ts'
+export { completeUsulan, listUsulan, skipMusyawarah, withdrawUsulan } from './small-acts.ts'
 export { BEFORE_DAERAH, usulan } from './steps.ts'
 
 // Making a proposal
@@ -25,10 +25,19 @@ export {
   findAskedPrograms,
   findAskingFor,
   findOpenlyAsked,
+  findOpenRequest,
   findProgramsInStatus,
   findReceiptLines,
   type Proposed,
 } from './find-asked.ts'
+export {
+  BPJS_REQUEST,
+  DESIL_REQUEST,
+  findUsulanRequests,
+  joinRequests,
+  type UsulanRequest,
+  VILLAGE_REQUESTS,
+} from './requests.ts'
 export { DECIDERS, lookUsulan, WORDS } from './look-usulan.ts'
 
 // Proposals that came from a file
@@ -68,4 +77,5 @@ export {
 } from './anomali-store.ts'
 export { enqueueKlaim, FOR_TEAM, markSecondHolders, PEMADANAN_KLAIM } from './record-nik-elsewhere.ts'
 export { skipVisit } from './submit-pendataan.ts'
-export { describeTypedUsulan } from './typed-usulan.ts'
+export { UNTYPED_SHEET } from './record-typing.ts'
+export { describeTypedUsulan, lookTyping } from './typed-usulan.ts'

@@ -8,6 +8,9 @@ import type { PerkaraRow } from '../../core/perkara/perkara-store.ts'
 import { usulan } from './steps.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 
+/** The file of all that waits to be typed. */
+export const UNTYPED_SHEET = '/petugas/musyawarah/belum-diketik.xlsx'
+
 /**
  * A village without a social office on its register has typed an agreed proposal into SIKS-NG. Nobody here decides it,
  * so the case ends. Problem masukan.tidak_sah: a day to come, or before the proposal.

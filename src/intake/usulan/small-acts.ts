@@ -36,6 +36,13 @@ export const listUsulan = defineAct(usulan, 'listUsulan', {
   bulk: ['daftar_awal'],
 })
 
+/** In a village's own register, a sick person's request for health insurance is typed at once. */
+export const skipMusyawarah = defineAct(usulan, 'skipMusyawarah', {
+  through: 'individu/requestBpjs',
+  ke: { daftar_akhir: {} },
+  aside: true,
+})
+
 /**
  * The maker withdraws the proposal. After the regent's letter, a verifikator must first confirm the withdrawal by a
  * call or a visit, so that nobody can withdraw another person's proposal.

@@ -104,6 +104,7 @@ export const usulan = defineKind('usulan', {
     { dari: ['perlu_dilengkapi'], tindakan: 'completeUsulan', oleh: { ...MAKER, petugas_lapangan: 'lapangan' }, ke: { diajukan: '', daftar_awal: '', daftar_akhir: '', terverifikasi_lapangan: '' }, syarat: 'kembali' },
     { dari: ['diajukan'], tindakan: 'listUsulan', oleh: { operator_desa: 'pengisi' }, ke: { daftar_awal: '' }, jalur: ['desa'] },
     { dari: ['daftar_awal'], tindakan: 'decideMusyawarah', oleh: { operator_desa: 'pengisi' }, ke: { daftar_akhir: '', tidak_disepakati: 'alasan+kata' }, jalur: ['desa'] },
+    { dari: ['diajukan', 'daftar_awal'], tindakan: 'skipMusyawarah', oleh: { operator_desa: 'pengisi' }, ke: { daftar_akhir: '' }, jalur: ['desa'], tanpa: 'dinas' },
     { dari: ['daftar_akhir'], tindakan: 'recordTyping', oleh: { operator_desa: 'pengisi' }, ke: { diketik: '' }, jalur: ['desa'], tanpa: 'dinas' },
     // only for protected people, whose cases the village and the university don't see
     { dari: ['diajukan', 'daftar_awal'], tindakan: 'passOn', oleh: SISTEM, ke: { daftar_akhir: '' }, jalur: ['desa'] },

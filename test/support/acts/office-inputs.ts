@@ -98,6 +98,13 @@ export const OFFICE_INPUTS: Readonly<Record<string, Prepare>> = {
     individu_id: (await createFamily(regency, `Diwawancarai ${periode}`, DESA)).individu_id,
     rumah_lantai: 1,
   }),
+  requestDesil: async ({ regency, periode }) => ({
+    individu_id: (await createFamily(regency, `Minta desil ${periode}`, DESA)).individu_id,
+  }),
+  async requestBpjs({ regency, periode }) {
+    const { individu_id } = await createFamily(regency, `Minta jaminan ${periode}`, DESA)
+    return { individu_id, anggota_bpjs: [individu_id], perlu_berobat: 'ya' }
+  },
   tellKematian: async ({ regency, periode }) => ({
     individu_id: (await createCitizen(regency, `Almarhum ${periode}`)).individu_id,
   }),

@@ -34,7 +34,7 @@ Tempat: #box(width: 5cm, pdf.artifact(line(length: 100%, stroke: 0.5pt)))
     columns: (auto, 1fr, 1.2fr, auto, auto, 3.2cm),
     align: (right, left, left, center, center, left),
     table.header([No.], [Keluarga], [Bersama], [Sepakat], [Tidak], [Pendapat lain]),
-    ..isi.orang.keluarga.enumerate().map(((n, k)) => (str(n + 1), k.nama, k.bersama, kotak, kotak, [])).flatten(),
+    ..isi.orang.keluarga.enumerate().map(((n, k)) => (str(n + 1), [#k.nama#if k.diminta != "" [ \ #emph(k.diminta)]], k.bersama, kotak, kotak, [])).flatten(),
   )
 }
 Yang tidak disepakati diberi tahu sebabnya dengan sopan, dan boleh mengajukan keberatan.

@@ -40,7 +40,7 @@
   table.header([No.], [Keluarga], [Bersama]),
   ..orang.keluarga.enumerate().map(((n, o)) => {
     let beda = if o.beda.len() > 0 [#linebreak()Tidak setuju: #o.beda.map(b => b.siapa + " (" + b.pendapat + ")").join("; ").]
-    (str(n + 1), [#o.nama#beda], o.bersama)
+    (str(n + 1), [#o.nama#if o.diminta != "" [ \ #emph(o.diminta)]#beda], o.bersama)
   }).flatten(),
 )
 == Disepakati: #isi.sepakat.jumlah

@@ -12,6 +12,8 @@ import {
 import type { MusyawarahRow } from './musyawarah-store.ts'
 import { standsSql } from '../../../core/perkara/undo/standing.ts'
 import { findVillageCodes } from '../../../core/wilayah/former-villages.ts'
+import { isVillageRegister } from '../../../platform/db/installation/pihak.ts'
+import { findUsulanRequests, joinRequests } from '../../../intake/usulan/public.ts'
 
 /** The families on a paper of a village meeting. */
 export interface Named {
@@ -21,6 +23,8 @@ export interface Named {
     /** Its first member, with the year of birth. */
     nama: string
     bersama: string
+    /** What it asks for, in a village's own register; elsewhere ''. */
+    diminta: string
     /** Who disagreed with the meeting's decision about this family, and why. */
     beda: readonly { siapa: string; pendapat: string }[]
   }[]
@@ -48,6 +52,12 @@ export function findAgreedCases(
 ): Promise<PublicCase[]> {
   const stands = sql`p.status <> 'ditarik' and i.status_hidup = 'hidup'`
   return findPublicCases(act, kode_desa, sql`${stands} and ${decidedSql(musyawarah_id, 'daftar_akhir')}`)
+}
+
+/** The proposals of living people that wait to be typed into SIKS-NG, whichever meeting agreed, or none. Writes no audit entry. */
+export function findUntypedCases(act: Act, kode_desa: string): Promise<PublicCase[]> {
+  const waits = sql`p.status = 'daftar_akhir' and i.status_hidup = 'hidup'`
+  return findPublicCases(act, kode_desa, sql`${waits} order by i.nama_lengkap, p.perkara_id`)
 }
 
 function decidedSql(musyawarah_id: string, ke: string): RawBuilder<unknown> {
@@ -86,11 +96,20 @@ async function findNames(act: Act, kode_desa: string, where: RawBuilder<unknown>
   )
   await recordShown(act, members, 'musyawarah')
   const dissent = await findDissent(act, members)
+  const requests = await findUsulanRequests(
+    act,
+    isVillageRegister(act) ? rows.map((row) => row.perkara_id) : [],
+  )
   const keluarga = groupFamilies(members).map((family) => {
     // one decision on a family stores the same dissent with each of its cases
     const said = family.flatMap(({ perkara_id }) => dissent.get(perkara_id) ?? [])
     const beda = [...new Map(said.map((one) => [`${one.siapa}\n${one.pendapat}`, one])).values()]
-    return { nama: formatMember(family[0]), bersama: formatOthers(family), beda }
+    return {
+      nama: formatMember(family[0]),
+      bersama: formatOthers(family),
+      diminta: joinRequests(requests, family),
+      beda,
+    }
   })
   return { jumlah: countFamilies(members), keluarga }
 }

@@ -1,6 +1,6 @@
 import { say } from '../../../platform/lib/language.ts'
 import { type Family, formatMember, formatOthers } from '../../../core/perkara/families.ts'
-import { splitPrograms } from '../../../intake/usulan/public.ts'
+import { joinRequests, splitPrograms, UNTYPED_SHEET } from '../../../intake/usulan/public.ts'
 import type { Choice } from '../../../core/perkara/look.ts'
 import { formatPeriode } from '../../../core/periode/calendar.ts'
 import { formatDay } from '../../../core/periode/clock.ts'
@@ -31,7 +31,10 @@ export function DesaPage({ query, list, months, kantor, isVillage }: DesaPagePro
           {say('startUsulan')}
         </a>
         {isVillage ? (
-          <a href="/petugas/usulan/recordTyping">{say('recordTyping')}</a>
+          <>
+            <a href={UNTYPED_SHEET}>{say('permintaan_desa.unduh')}</a>
+            <a href="/petugas/usulan/recordTyping">{say('recordTyping')}</a>
+          </>
         ) : (
           <>
             <a href="/petugas/formulir">{say('formulir_kertas')}</a>
@@ -128,7 +131,7 @@ function Rows({ list }: Pick<DesaPageProps, 'list'>) {
         </thead>
         <tbody>
           {list.families.map((family) => (
-            <Row family={family} typed={list.typed} />
+            <Row family={family} typed={list.typed} requests={list.requests} />
           ))}
         </tbody>
       </table>
@@ -136,12 +139,14 @@ function Rows({ list }: Pick<DesaPageProps, 'list'>) {
   )
 }
 
-type RowProps = Pick<DesaList, 'typed'> & { family: Family<UsulanRow> }
+type RowProps = Pick<DesaList, 'typed' | 'requests'> & { family: Family<UsulanRow> }
 
-function Row({ family, typed }: RowProps) {
+function Row({ family, typed, requests }: RowProps) {
   const [first] = family
   const others = formatOthers(family)
-  const programs = [...new Set(family.flatMap(({ program }) => splitPrograms(program).family))].join(', ')
+  const programs =
+    joinRequests(requests, family) ||
+    [...new Set(family.flatMap(({ program }) => splitPrograms(program).family))].join(', ')
   return (
     <tr>
       <td>
@@ -155,7 +160,7 @@ function Row({ family, typed }: RowProps) {
         )}
       </td>
       <td>
-        <Results family={family} typed={typed} />
+        <Results family={family} typed={typed} requests={requests} />
       </td>
       <td data-kolom={programs === '' ? undefined : say('kolom.program_keluarga')}>{programs}</td>
       <td data-kolom={say('kolom.masuk')}>{formatDay(first.created_at)}</td>
@@ -165,7 +170,7 @@ function Row({ family, typed }: RowProps) {
 }
 
 /** Once for the whole family, or for each group of members whose proposals stand elsewhere. */
-function Results({ family, typed }: RowProps) {
+function Results({ family, typed, requests }: RowProps) {
   const results = Map.groupBy(family, ({ perkara_id, status, jalur, isDead }) =>
     isDead
       ? say('desa.meninggal')
@@ -177,6 +182,7 @@ function Results({ family, typed }: RowProps) {
       <a href={`/petugas/kasus/${members[0]?.perkara_id}`}>
         <Marked text={[...new Set(members.map(({ nama }) => nama))].join(', ')} />
       </a>
+      {requests.size > 0 && ` (${joinRequests(requests, members)})`}
       {': '}
       {result}
     </div>

@@ -9,7 +9,8 @@ import {
   recordShown,
 } from '../../../core/perkara/families.ts'
 import { isWithin } from '../../../core/perkara/queue/queue-store.ts'
-import { describeTypedUsulan } from '../../../intake/usulan/public.ts'
+import { describeTypedUsulan, findUsulanRequests, type UsulanRequest } from '../../../intake/usulan/public.ts'
+import { isVillageRegister } from '../../../platform/db/installation/pihak.ts'
 
 /** Families per page. */
 const PAGE = 25
@@ -58,6 +59,8 @@ export interface DesaList {
   hasMore: boolean
   /** By case: what became of a proposal that was typed into SIKS-NG. */
   typed: ReadonlyMap<string, string>
+  /** By case, in a village's own register. */
+  requests: ReadonlyMap<string, UsulanRequest>
 }
 
 /**
@@ -87,7 +90,9 @@ export async function listUsulanDesa(act: Act, query: DesaQuery): Promise<DesaLi
   const families = all.slice(start, start + PAGE)
   await recordShown(act, families.flat(), 'daftar_usulan')
   const typed = await describeTypedUsulan(act, families.flat())
-  return { jumlah: countFamilies(all.flat()), families, hasMore: all.length > start + PAGE, typed }
+  const ids = isVillageRegister(act) ? families.flat().map(({ perkara_id }) => perkara_id) : []
+  const requests = await findUsulanRequests(act, ids)
+  return { jumlah: countFamilies(all.flat()), families, hasMore: all.length > start + PAGE, typed, requests }
 }
 
 function narrow({ tempat, periode }: DesaQuery): RawBuilder<unknown>[] {

@@ -11,6 +11,8 @@ import { countBnba } from '../../../measures/bnba/totals.ts'
 import { findText } from '../../../platform/lib/words/words.ts'
 import { periodeOf } from '../../../core/periode/wib.ts'
 import { listLocalActs } from '../../../benefits/anggaran/pages/local-part.tsx'
+import { findUntypedCases } from '../../../benefits/verifikasi/public.ts'
+import { findUsulanRequests } from '../../../intake/usulan/public.ts'
 
 /** One of the five things that a village's register does, with its state in words. */
 export interface VillageStep {
@@ -55,7 +57,10 @@ export async function readVillageSteps(act: Act, kode_desa: string): Promise<Vil
     await readBltStep(act, kode_desa),
     describeStep(
       'usulan',
-      [say('register_desa.usulan.kata', await countProposals(act, kode_desa))],
+      [
+        say('register_desa.usulan.kata', await countProposals(act, kode_desa)),
+        await formatSick(act, kode_desa),
+      ],
       '/petugas/cari',
     ),
   ]
@@ -79,6 +84,13 @@ async function readBltStep(act: Act, kode_desa: string): Promise<VillageStep> {
   const [preset] = listLocalActs(act)
   const button = { href: preset?.href ?? '/petugas/program', text: say('register_desa.blt.buat') }
   return { title: say('register_desa.blt'), state: say('register_desa.blt.kurang'), button }
+}
+
+/** Their tasks may stand behind those of a whole meeting. */
+async function formatSick(act: Act, kode_desa: string): Promise<string> {
+  const untyped = (await findUntypedCases(act, kode_desa)).map(({ perkara_id }) => perkara_id)
+  const jumlah = [...(await findUsulanRequests(act, untyped)).values()].filter(({ isSick }) => isSick).length
+  return jumlah > 0 ? say('register_desa.usulan.sakit', { jumlah }) : ''
 }
 
 async function countProposals({ tx }: Act, kode_desa: string): Promise<Record<string, number>> {

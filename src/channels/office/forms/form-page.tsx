@@ -139,8 +139,8 @@ export function addFormPage(scope: FastifyInstance, deps: OfficeDeps, page: Form
     const slips = verdicts.some(({ hasil }) => Array.isArray(hasil)) ? list?.tindakan : undefined
     const tickets = findFamilyReceipt(verdicts)
     return sendPage(reply, deps, {
-      show: (_, { frame }) =>
-        tickets ? showReceipt(frame, tickets) : showDone({ verdicts, next, list: slips, account }),
+      show: (act, { frame }) =>
+        tickets ? showReceipt(act, frame, tickets) : showDone({ verdicts, next, list: slips, account }),
     })
   })
 }

@@ -4,7 +4,12 @@ import { lastOf } from '../../../core/periode/wib.ts'
 import type { Cell, Section } from '../../../core/perkara/look.ts'
 import { type Family, peopleOf } from '../../../records/individu/public.ts'
 import { findAbsent, WAITING } from '../../../benefits/verifikasi/public.ts'
-import { DECIDERS } from '../../../intake/usulan/public.ts'
+import {
+  DECIDERS,
+  describeTypedUsulan,
+  findUsulanRequests,
+  joinRequests,
+} from '../../../intake/usulan/public.ts'
 import { daysUntil, formatDay } from '../../../core/periode/clock.ts'
 import { kindsOf } from '../../../core/perkara/office/declared.ts'
 import type { OfficeDeps } from '../frame/office.ts'
@@ -53,11 +58,28 @@ export async function lookBundles(
           columns: columnsOf('kolom.keadaan', 'keluarga.giliran', 'keluarga.tenggat'),
           rows: waiting,
         }
-  const rows = bundlesOf(cases.filter(({ tenggat }) => tenggat === null))
+  const typed = await lookTyped(act, family, cases)
+  const rows = bundlesOf(cases.filter(({ tenggat, status }) => tenggat === null && status !== 'diketik'))
     .slice(0, MOST_ENDED)
     .map((bundle) => [...formatBundle(family, bundle), formatDay(bundle[0].waktu)])
   const ended = { title: say('keluarga.selesai'), columns: columnsOf('kolom.keadaan', 'kolom.tanggal'), rows }
-  return { open, ended: rows.length > 0 ? [ended] : [] }
+  return { open, ended: [typed, ended].filter((one) => one.rows.length > 0) }
+}
+
+/** What a village has typed into SIKS-NG, and what came of it. */
+async function lookTyped(act: Act, family: Family, cases: readonly CaseRow[]): Promise<Section> {
+  const title = say('status.diketik')
+  const results = await describeTypedUsulan(act, cases)
+  if (results.size === 0) return { title, rows: [] }
+  const requests = await findUsulanRequests(act, [...results.keys()])
+  const typed = cases.filter(({ perkara_id }) => results.has(perkara_id))
+  const alike = Map.groupBy(typed, ({ program, perkara_id }) => `${program} ${results.get(perkara_id)}`)
+  const rows = [...alike.values()].map((own): Cell[] => {
+    const perkara_id = own[0]?.perkara_id ?? ''
+    const asked = { text: joinRequests(requests, own), href: `/petugas/kasus/${perkara_id}` }
+    return [asked, formatWho(family, own), results.get(perkara_id) ?? '']
+  })
+  return { title, columns: [say('label.diusulkan'), say('keluarga.siapa'), say('kolom.jadinya')], rows }
 }
 
 /** No visit is due while a finding of death or departure waits. Who reads no findings is told only that the office is next. */
@@ -91,10 +113,14 @@ function formatBundle(family: Family, bundle: Bundle): Cell[] {
       ? [say('keluarga.berhenti')]
       : asked
   const text = say(`jenis.${jenis}`) + (what.length > 0 ? `: ${what.join(', ').replaceAll('_', ' ')}` : '')
+  return [{ text, href: `/petugas/kasus/${perkara_id}` }, formatWho(family, bundle), say(`status.${status}`)]
+}
+
+function formatWho(family: Family, cases: readonly CaseRow[]): Cell {
   const people = peopleOf(family).filter(({ records }) =>
-    bundle.some((row) => records.includes(row.individu_id)),
+    cases.some((row) => records.includes(row.individu_id)),
   )
-  return [{ text, href: `/petugas/kasus/${perkara_id}` }, formatSome(family, people), say(`status.${status}`)]
+  return formatSome(family, people)
 }
 
 function formatDue({ now }: Act, bundle: Bundle): Cell {

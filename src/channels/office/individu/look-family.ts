@@ -1,6 +1,6 @@
 import type { Act } from '../../../platform/audit/act.ts'
 import type { KeperluanOrang } from '../../../platform/audit/keperluan.ts'
-import { say } from '../../../platform/lib/language.ts'
+import { say, sayText } from '../../../platform/lib/language.ts'
 import { tellDesil } from '../../../core/penduduk/desil.ts'
 import { tellHubungan } from '../../../core/penduduk/keluarga/keluarga.ts'
 import { findNoKkBulk } from '../../../core/penduduk/keluarga/keluarga-store.ts'
@@ -29,6 +29,7 @@ import { shownName } from '../../../core/penduduk/individu.ts'
 import { lookLedger } from './family-ledger.ts'
 import { lookReportedDeaths } from './reported-deaths.ts'
 import { findSerumah } from '../../../core/penduduk/hunian/serumah.ts'
+import { isVillageRegister } from '../../../platform/db/installation/pihak.ts'
 
 /** Where the family lives, whether it is listed, and its decile. */
 export async function lookSummary(act: Act, family: Family, wilayah: WilayahList): Promise<Section> {
@@ -42,7 +43,7 @@ export async function lookSummary(act: Act, family: Family, wilayah: WilayahList
     [say('no_kk'), (await findNoKkBulk(act, [individu_id])).get(individu_id)],
     [say('telepon'), known('telepon')],
     [say('keluarga.terdaftar'), formatListing(members)],
-    [say('kolom.desil'), await lookRank(act, family)],
+    ...(await lookRank(act, family)),
     ...(await lookReportedDeaths(act, family)),
   ]
   return {
@@ -58,12 +59,16 @@ function formatListing(members: readonly Member[]): Cell {
   return { text: '', tag, tone: jumlah === members.length ? 'good' : 'info' }
 }
 
-async function lookRank(act: Act, { keluarga_id, kode_kabkota }: Family): Promise<string> {
+async function lookRank(act: Act, { keluarga_id, kode_kabkota, person }: Family): Promise<[string, Cell][]> {
   const { rank, counted } = await findRank(act, keluarga_id, kode_kabkota)
   const told = rank?.desil
     ? `${tellDesil(rank)} (${tellSource(rank.sumber)}, ${formatTanggal(rank.tanggal)})`
     : say('keluarga.tanpa_desil')
-  return formatWaiting(told, counted)
+  const row: [string, Cell] = [say('kolom.desil'), formatWaiting(told, counted)]
+  if (!isVillageRegister(act) || person.isSealed) return [row]
+  const obstacle = counted ? 'desil_menunggu' : rank?.desil ? null : 'tanpa_desil'
+  const letter = { text: say('surat_desil.cetak'), href: `/petugas/keluarga/${keluarga_id}/desil.pdf` }
+  return [row, [say('surat_desil'), obstacle ? sayText(`masalah.desa.${obstacle}.pesan`) : letter]]
 }
 
 /** Each member, with the way to their own page under the same purpose. */
@@ -84,7 +89,7 @@ export function lookMembers(act: Act, { members }: Family, keperluan: KeperluanO
       tellHubungan(hubungan_keluarga),
       fakta.tanggal_lahir === null ? unknown : String(ageOn(today, fakta.tanggal_lahir)),
       fakta.nik ?? say('sebutan.belum_ada'),
-      terdaftar_sejak === null ? say('sebutan.belum') : formatPeriode(terdaftar_sejak),
+      terdaftar_sejak === null ? say('sebutan.belum_terdaftar') : formatPeriode(terdaftar_sejak),
     ]),
   }
 }

@@ -117,7 +117,14 @@ async function isOnlyMember({ tx }: Act, { individu_id, records, kode_kabkota }:
 }
 
 /** These have links of their own on the family's or the person's page; `proposePerson` stands for `submitUsulan`. */
-const LINKED_ELSEWHERE: readonly string[] = ['proposeKeluarga', 'proposePbi', 'askPelayanan', 'submitUsulan']
+const LINKED_ELSEWHERE: readonly string[] = [
+  'proposeKeluarga',
+  'proposePbi',
+  'askPelayanan',
+  'submitUsulan',
+  'requestDesil',
+  'requestBpjs',
+]
 
 /** Not on the page of a man or a child. */
 const MOTHERS: readonly string[] = ['recordKehamilan', 'reportKelahiran']

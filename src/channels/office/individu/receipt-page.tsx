@@ -8,6 +8,9 @@ import type { Shown } from '../../../platform/http/add-page.ts'
 import type { Frame } from '../frame/frame.tsx'
 import { Sections } from '../../../core/perkara/sections.tsx'
 import { formatProgram } from '../../../administration/loket/family-aid.ts'
+import type { Act } from '../../../platform/audit/act.ts'
+import { isVillageRegister } from '../../../platform/db/installation/pihak.ts'
+import { VILLAGE_REQUESTS } from '../../../intake/usulan/public.ts'
 
 /** The tickets that an act has handed to a family; null for the result of any other act. */
 export function findFamilyReceipt([first]: readonly Verdict[]): FamilyTickets | null {
@@ -16,13 +19,16 @@ export function findFamilyReceipt([first]: readonly Verdict[]): FamilyTickets | 
 }
 
 /** One sheet for the family to take home. It is Indonesian whatever the officer reads. */
-export function showReceipt(frame: Frame, tickets: FamilyTickets): Shown {
-  const sheet = showIn('id', () => writeSheet(frame, tickets))
+export function showReceipt(act: Act, frame: Frame, tickets: FamilyTickets): Shown {
+  const sheet = showIn('id', () => writeSheet(act, frame, tickets))
   const body = (
     <>
       <p class="note good screen" role="status">
         {say('tanda_terima.cetak')}
       </p>
+      {tickets.some(({ tanpa_musyawarah }) => tanpa_musyawarah) && (
+        <p class="note warn screen">{say('permintaan_desa.ketik_segera')}</p>
+      )}
       <div lang="id">
         <h1>{sheet.title}</h1>
         <p>{sheet.received}</p>
@@ -40,15 +46,20 @@ export function showReceipt(frame: Frame, tickets: FamilyTickets): Shown {
   return { title: say('tanda_terima'), body }
 }
 
-function writeSheet({ officer }: Frame, tickets: FamilyTickets) {
+function writeSheet(act: Act, { officer }: Frame, tickets: FamilyTickets) {
   const isVillage = officer.peran === 'operator_desa'
   const tanggal = formatTanggal(tickets[0]?.tanggal ?? '')
   const isInsurance = tickets.every(({ program }) => program === 'PBI')
   const hasMeeting = isVillage && !tickets.some(({ tersegel }) => tersegel)
   const next = hasMeeting ? 'tanda_terima.lalu_desa' : 'tanda_terima.lalu_dinas'
+  const request = isVillageRegister(act) && VILLAGE_REQUESTS.find((one) => one === tickets[0]?.program)
   const rows = tickets.map(({ nama_lengkap, program }) => [
     nama_lengkap,
-    program === 'DTKS' ? say('tanda_terima.daftar') : formatProgram(program),
+    program === 'DTKS'
+      ? say('tanda_terima.daftar')
+      : request
+        ? say(`permintaan_desa.${request}`)
+        : formatProgram(program),
   ])
   return {
     title: say('tanda_terima'),
@@ -60,9 +71,20 @@ function writeSheet({ officer }: Frame, tickets: FamilyTickets) {
       rows,
     },
     notes: [
-      say(isInsurance ? 'tanda_terima.lalu_pbi' : next),
+      ...(request
+        ? formatRequestNotes(request, tickets)
+        : [say(isInsurance ? 'tanda_terima.lalu_pbi' : next)]),
       say('tanda_terima.cara'),
       say('tanda_terima.gratis'),
     ],
   }
+}
+
+/** The village only records such a request. */
+function formatRequestNotes(request: string, tickets: FamilyTickets): string[] {
+  const ways = new Set(tickets.map(({ tanpa_musyawarah }) => (tanpa_musyawarah ? 'langsung' : 'musyawarah')))
+  return [
+    say(`permintaan_desa.${request}.belum`),
+    ...[...ways].map((way) => say(`permintaan_desa.lalu.${way}`)),
+  ]
 }

@@ -22,6 +22,7 @@ import { type BundleLine, readBundleLines } from './bundle-lines.ts'
 import { Cells, Doubts, Who } from './bundle-parts.tsx'
 import { hrefOf, withQuery } from '../../../core/perkara/queue/queue-address.ts'
 import { readBundles } from '../../../administration/tugas/queue/queue-bundles.ts'
+import { UNTYPED_SHEET } from '../../../intake/usulan/public.ts'
 
 /** A village's month fits on one page. */
 const MOST_FAMILIES = 100
@@ -49,6 +50,9 @@ export function bulkPage(deps: OfficeDeps, path: string, declared: CaseAct): For
         <>
           <div class="row">
             <h1>{title}</h1>
+            {declared.tindakan === 'recordTyping' && (
+              <a href={UNTYPED_SHEET}>{say('permintaan_desa.unduh')}</a>
+            )}
             {rows.length > doubtful.length && (
               <a href={withQuery(path, { ...chosen, tandai: 'semua' })}>{say('tandai_semua')}</a>
             )}
