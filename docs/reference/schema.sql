@@ -2444,6 +2444,7 @@ create table impor (
   dihapus_pada timestamptz,
   ringkasan jsonb,
   lewat_halaman boolean,
+  baris_rahasia integer[],
   primary key (impor_id, kode_kabkota),
   constraint impor_sekali unique (petugas_id, sidik_bi, kode_wilayah, kode_kabkota),
   check (((mengganti_id is null) = (mengganti_baris is null))),
@@ -2470,10 +2471,12 @@ create policy lingkup on impor using likely((dalam_lingkup(kode_kabkota, null) a
 grant insert, select on impor to setara_nasional, setara_pekerja, setara_petugas;
 grant update (kamus, tahap, disetujui_oleh, susunan, kursor, jumlah, jumlah_tersimpan, jumlah_diperbarui,
     jumlah_ditolak, jumlah_tercatat, penolakan, penolakan_kolom, penolakan_baris, petugas_id, selesai_at, rincian_enc,
-      penolakan_teks, macet_di, berjejak, anomali_dibuka, ringkasan) on impor to setara_nasional, setara_petugas;
+      penolakan_teks, macet_di, berjejak, anomali_dibuka, ringkasan, baris_rahasia) on impor to setara_nasional,
+      setara_petugas;
 grant update (nama_berkas, kamus, tahap, disetujui_oleh, susunan, kursor, jumlah, jumlah_tersimpan, jumlah_diperbarui,
     jumlah_ditolak, jumlah_tercatat, penolakan, penolakan_kolom, penolakan_baris, petugas_id, selesai_at, rincian_enc,
-      penolakan_teks, macet_di, berjejak, anomali_dibuka, kunci_id, dihapus_pada, ringkasan) on impor to setara_pekerja;
+      penolakan_teks, macet_di, berjejak, anomali_dibuka, kunci_id, dihapus_pada, ringkasan,
+      baris_rahasia) on impor to setara_pekerja;
 
 create table impor_baris (
   impor_id uuid not null,

@@ -6,6 +6,7 @@ import { isOffered } from '../../core/perkara/act-roles.ts'
 import type { Aid } from './family-aid.ts'
 import { findOpenPrograms } from './family-programs.ts'
 import { findProposable, proposeKeluarga } from './propose-keluarga.ts'
+import { requestBpjs, requestDesil } from './village-requests.ts'
 
 /** An act for several members. Its address fills in what is known. */
 export interface FamilyAct {
@@ -19,6 +20,9 @@ export async function findFamilyActs(act: Act, family: Family, aid: Aid): Promis
   return [
     ...(isOffered(proposeKeluarga, act) ? await offerUsulan(act, family, aid) : []),
     ...(isOffered(proposePbi, act) ? await offerInsurance(act, family, aid) : []),
+    ...[requestDesil, requestBpjs]
+      .filter((one) => isOffered(one, act))
+      .map(({ tindakan }) => ({ tindakan, href: hrefOf(family, tindakan, []) })),
   ]
 }
 

@@ -73,23 +73,30 @@ export async function proposePrograms(
   peristiwa_id: string,
 ): Promise<void> {
   if (programs.length === 0) return
-  const { individu_id, kode_desa } = getRecipient(family, dateOf(act.now))
+  const recipient = { ...getRecipient(family, dateOf(act.now)), keluarga_id: family.keluarga_id }
+  const cases = programs.map((program) => ({ perkara_id: uuidFrom(peristiwa_id, program), program }))
+  await proposeMember(act, recipient, cases)
+}
+
+/** Opens these cases in one member's name. */
+export async function proposeMember(
+  act: Act,
+  { individu_id, keluarga_id, kode_desa }: Member & Pick<Family, 'keluarga_id'>,
+  cases: readonly { perkara_id: string; program: string }[],
+): Promise<void> {
   await submitUsulan.take(
     act,
-    programs.map((program) => {
-      const perkara_id = uuidFrom(peristiwa_id, program)
-      return {
-        ...routeOf(act),
-        perkara_id,
-        peristiwa_id: uuidFrom(perkara_id, 'submitUsulan'),
-        ke: 'diajukan' as const,
-        individu_id,
-        keluarga_id: family.keluarga_id,
-        kode_desa,
-        jenis_usulan: 'bansos' as const,
-        program,
-      }
-    }),
+    cases.map(({ perkara_id, program }) => ({
+      ...routeOf(act),
+      perkara_id,
+      peristiwa_id: uuidFrom(perkara_id, 'submitUsulan'),
+      ke: 'diajukan' as const,
+      individu_id,
+      keluarga_id,
+      kode_desa,
+      jenis_usulan: 'bansos' as const,
+      program,
+    })),
   )
 }
 

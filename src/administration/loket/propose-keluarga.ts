@@ -18,7 +18,7 @@ import {
 } from '../../records/individu/public.ts'
 import { findAid } from './family-aid.ts'
 import { findOpenPrograms, ProgramKeluarga, proposePrograms } from './family-programs.ts'
-import { findReceiptLines } from '../../intake/usulan/public.ts'
+import { findReceiptLines, findUsulanRequests } from '../../intake/usulan/public.ts'
 
 /**
  * Proposes a family of the register in one go: members for the list, and each programme once. `individu_id`: any member.
@@ -80,8 +80,10 @@ export async function handReceipt(
     }),
   )
   await joinTickets(act, tickets)
-  return made.map(({ individu_id, nama_lengkap, program, created_at }, at) => {
+  const requests = await findUsulanRequests(act, perkaraIds)
+  return made.map(({ perkara_id, individu_id, nama_lengkap, program, created_at }, at) => {
     const { tiket = '', pin = null } = tickets[at] ?? {}
-    return { individu_id, nama_lengkap, program, tanggal: dateOf(created_at), tiket, pin }
+    const line = { individu_id, nama_lengkap, program, tanggal: dateOf(created_at), tiket, pin }
+    return requests.get(perkara_id)?.isSick ? { ...line, tanpa_musyawarah: true } : line
   })
 }

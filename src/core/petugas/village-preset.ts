@@ -16,6 +16,7 @@ type ByRole = Readonly<Record<VillagePost, Readonly<Record<string, readonly stri
 const ACTS: ByRole = {
   operator: {
     operator_desa: [
+      'requestDesil', 'requestBpjs',
       'startKeluarga', 'proposeKeluarga', 'listUsulan', 'decideMusyawarah', 'recordTyping', 'withdrawUsulan',
       'takeBackStep', 'recordMusyawarah', 'recordBeritaAcara', 'recordKantorDesa', 'takeBnba', 'extendBukaan',
       'createAnggaran', 'updateAnggaran', 'discardAnggaran', 'addPenerima', 'uploadPenerima', 'takeBackPenerima',

@@ -5,7 +5,7 @@ import { lookGanda } from '../../records/ganda/look-ganda.ts'
 import { lookHealth, lookKeluarga } from '../../records/individu/public.ts'
 import { lookPemadanan } from '../../records/padan/public.ts'
 import { type LookCase, withLead } from '../../core/perkara/look.ts'
-import { describeTypedUsulan, lookUsulan, usulan } from '../../intake/usulan/public.ts'
+import { describeTypedUsulan, lookTyping, lookUsulan, usulan } from '../../intake/usulan/public.ts'
 import {
   lookAbsence,
   lookApproach,
@@ -35,6 +35,7 @@ export const lookUsulanPage: LookCase = async (act, perkara, wilayah) => {
   const typed = [...(await describeTypedUsulan(act, [perkara])).values()]
   const holds = [
     ...typed.map((text) => ({ title: say('status.diketik'), rows: [[text]] })),
+    ...lookTyping(act, perkara),
     ...(await lookApproach(act, perkara, isReported)),
     ...(await lookEmergency(act, perkara)),
     ...(await lookAbsence(act, perkara.individu_id)),

@@ -9,6 +9,7 @@ import { caresFor, familyTeamSql } from '../../core/perkara/case-team.ts'
 import { NEIGHBOURS } from '../../platform/db/protection.ts'
 import { inRegency } from '../../platform/db/citus.ts'
 import { isVillageRegister } from '../../platform/db/installation/pihak.ts'
+import { listedSinceSql } from '../../core/penduduk/listed-since.ts'
 
 /** A person of the register, under the record that all others of the same person point to. */
 export interface Person {
@@ -70,12 +71,14 @@ export async function findRecordBulk(act: Act, individuIds: readonly string[]): 
 type RecordRow = Omit<Person, 'records'> & { isMerged: boolean }
 
 /** These records, and those that were merged into them. */
-async function readRecords({ tx }: Act, ids: readonly string[]): Promise<RecordRow[]> {
+async function readRecords(act: Act, ids: readonly string[]): Promise<RecordRow[]> {
+  const { tx } = act
   const { rows } = await sql<RecordRow>`
-    select individu_id, kode_desa, kode_kabkota, nomor_sementara, status_hidup, jenis_kelamin, tanggal_lahir, terdaftar_sejak,
+    select individu_id, kode_desa, kode_kabkota, nomor_sementara, status_hidup, jenis_kelamin, tanggal_lahir,
+      ${listedSinceSql(act)} as terdaftar_sejak,
       protection_level = 'tersegel' as "isSealed", nik_bi is not null as "hasNik", created_at,
       digabung_ke is not null as "isMerged"
-    from individu
+    from individu i
     where (individu_id = any (${ids}::uuid[]) or digabung_ke = any (${ids}::uuid[])) and ${inRegency(tx)}`.execute(
     tx,
   )

@@ -8,6 +8,7 @@ import { Uuid } from '../../core/perkara/fields.ts'
 import { referUsulan } from '../../intake/rujukan/open-rujukan.ts'
 import { submitUsulan } from '../../intake/usulan/public.ts'
 import { findPerson } from './open-person.ts'
+import { listedSinceSql } from '../../core/penduduk/listed-since.ts'
 
 const TICKET = { tiket: Type.String(), pin: Type.Union([Type.String(), Type.Null()]) }
 const Ticket = Type.Object(TICKET)
@@ -27,7 +28,7 @@ interface Unlisted {
  * Those of these people who live, are not on the list, and have no proposal under way, except one that this same act has made.
  */
 export async function findUnlisted(
-  { tx }: Pick<Act, 'tx'>,
+  act: Pick<Act, 'tx' | 'luar'>,
   ids: readonly string[],
   peristiwa_id = '',
 ): Promise<Unlisted[]> {
@@ -37,11 +38,11 @@ export async function findUnlisted(
       i.nik_bi is not null as "hasNik"
     from individu i left join anggota_keluarga a
       on a.individu_id = i.individu_id and a.kode_kabkota = i.kode_kabkota and a.sampai is null
-    where i.individu_id = any (${ids}::uuid[]) and i.status_hidup = 'hidup' and i.terdaftar_sejak is null
+    where i.individu_id = any (${ids}::uuid[]) and i.status_hidup = 'hidup' and ${listedSinceSql(act)} is null
       and i.digabung_ke is null and not exists (select from perkara p where p.individu_id = i.individu_id
         and p.kode_kabkota = i.kode_kabkota and p.jenis = 'usulan' and p.tenggat is not null
         and p.perkara_id <> all (${own}::uuid[]))
-    order by i.nama_norm, i.individu_id`.execute(tx)
+    order by i.nama_norm, i.individu_id`.execute(act.tx)
   return rows
 }
 

@@ -161,6 +161,7 @@ const ANSWERS: Readonly<Record<string, Answer>> = {
 /** The other acts on a person's page, by why they need no entry above. */
 const OTHERS: readonly string[] = Object.values({
   openAnotherCase: ['startKeluarga', 'proposeKeluarga', 'proposePerson', 'startPerubahan', 'proposePbi'],
+  openProposalsInVillage: ['requestDesil', 'requestBpjs'],
   changeNothing: ['createSuratTerdaftar', 'openDarurat', 'compareHolder', 'askPindah', 'withdrawPindah'],
   moveAsRecordPindahKeluarDoes: ['sendPindah', 'answerPindah'],
   enterPeopleAsAddAnggotaDoes: ['recordPindahMasuk', 'recordInterview'],

@@ -12,6 +12,8 @@ import { findNames, findVillages } from './find-names.ts'
 import { findPaid } from '../recorded/find-transfers.ts'
 import { lookSent } from '../../../core/perkara/unggahan/look-unggahan.ts'
 import { lookSentDeciles } from '../../penetapan/public.ts'
+import { isVillageRegister } from '../../../platform/db/installation/pihak.ts'
+import { findListedRecipients } from '../../../intake/impor/public.ts'
 
 /** Names in one table of a page. A larger change is told by its counts too. */
 const MOST_NAMED = 200
@@ -27,7 +29,7 @@ export async function previewConfirm(act: Act, notes: readonly Catatan[]): Promi
       ...(await lookPlaces(act, 'keluar', removed)),
       ...(await lookPlaces(act, 'bergabung', joined)),
       ...(await lookPlaces(act, 'diganti', [...before.keys()], before)),
-      ...(await lookPlaces(act, 'masuk', added)),
+      ...(await lookPlaces(act, 'masuk', await nameAsListed(act, own, added))),
     )
     if (own.some(({ jenis }) => jenis === 'lama')) earlier.push(await lookEarlier(act, kode_kabkota))
   }
@@ -38,6 +40,21 @@ export async function previewConfirm(act: Act, notes: readonly Catatan[]): Promi
   const unchanged = { title: say('catatan_bantuan.akibat'), rows: [[say('catatan_bantuan.tanpa_perubahan')]] }
   changes.unshift(...(await lookFiles(act, notes)))
   return [lookNotes(bundles), ...(changes.length > 0 ? changes : [unchanged]), ...earlier]
+}
+
+/** A village's head compares the page with the paper, so a family stands under the member whom these files name. */
+async function nameAsListed(act: Act, notes: readonly Catatan[], places: Place[]): Promise<Place[]> {
+  if (!isVillageRegister(act)) return places
+  const listed = await findListedRecipients(
+    act,
+    notes.map(({ bundel_id }) => bundel_id),
+  )
+  return places.map((place) => {
+    const named = listed.find(
+      (one) => one.keluarga_id === place.keluarga_id && one.programs.includes(place.program),
+    )
+    return place.keluarga_id && named ? { ...place, individu_id: named.individu_id } : place
+  })
 }
 
 /** The differences that the senders of these notes' files saw. */

@@ -25,7 +25,7 @@ const DOORS: readonly Door[] = [
   [/^\/(anggaran|pembayaran)(\/:|$)/, { operator: OPERATOR, head: HEAD }],
   [/^\/(bnba|unduhan)(\/|$)/, { operator: OPERATOR, head: HEAD }],
   [/^\/(kasus\/:perkara_id$|(usulan|desa)$|(musyawarah|kartu)(\/|$))/, { operator: OPERATOR }],
-  [/^\/(cari|kematian|individu(\/:individu_id)?|keluarga\/:keluarga_id(\/dtsen)?)$/, { operator: CLERK, head: CLERK }],
+  [/^\/(cari|kematian|individu(\/:individu_id)?|keluarga\/:keluarga_id(\/dtsen|\/desil\.pdf)?)$/, { operator: CLERK, head: CLERK }],
   [/^\/(beda|perbaiki|telaah|pasangan)(\/|$)/, { operator: CLERK }],
   [/^\/kabar(\/|$)/, { operator: [...OPERATOR, ...CLERK] }],
   [/^\/impor\/:impor_id$/, { operator: ADMIN, head: ADMIN }],

@@ -744,6 +744,7 @@ export const COLUMNS = {
     dihapus_pada: 'timestamp with time zone',
     ringkasan: 'jsonb',
     lewat_halaman: 'boolean',
+    baris_rahasia: 'integer[]',
   },
   impor_baris: {
     impor_id: 'uuid',

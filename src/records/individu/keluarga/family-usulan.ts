@@ -19,6 +19,8 @@ export const FamilyReceipt = Type.Array(
     pin: Type.Union([Type.String(), Type.Null()]),
     // asked for in secret: no village meeting follows
     tersegel: Type.Optional(Type.Literal(true)),
+    // a sick person's request in a village's own register
+    tanpa_musyawarah: Type.Optional(Type.Literal(true)),
   }),
 )
 export type FamilyTickets = Static<typeof FamilyReceipt>

@@ -13,6 +13,7 @@ import { NEIGHBOURS } from '../../../platform/db/protection.ts'
 import { relationsShown } from '../../../core/penduduk/keluarga/new-head.ts'
 import { withSuccessors } from '../../../core/penduduk/with-successors.ts'
 import { ageOn } from '../../../core/penduduk/age.ts'
+import { listedSinceSql } from '../../../core/penduduk/listed-since.ts'
 
 const PURPOSE: Keperluan = 'keluarga'
 
@@ -47,7 +48,7 @@ export async function readMembers(
   const { rows: members } = await sql<Member>`
     select a.individu_id, a.hubungan_keluarga, i.jenis_kelamin, i.tanggal_lahir,
       case when not exists (select from penetapan_kabkota p where p.kode_kabkota = i.kode_kabkota
-        and p.periode = i.terdaftar_sejak and p.waktu >= ${endOfDate(hari)}) then i.terdaftar_sejak end as terdaftar_sejak,
+        and p.periode = i.terdaftar_sejak and p.waktu >= ${endOfDate(hari)}) then ${listedSinceSql(act)} end as terdaftar_sejak,
       i.protection_level = 'tersegel' as "isSealed"
     from anggota_keluarga a
     join individu i on i.individu_id = a.individu_id and i.kode_kabkota = a.kode_kabkota
@@ -102,6 +103,6 @@ function tellMember(member: Member, fakta: IndividuVersi, hari: string, isNeighb
     ...(isNeighbour
       ? []
       : [disabilitas?.map((one) => sayCode(one)).join(', ') || say('lihat_individu.tidak_tercatat')]),
-    terdaftar_sejak === null ? say('sebutan.belum') : formatPeriode(terdaftar_sejak),
+    terdaftar_sejak === null ? say('sebutan.belum_terdaftar') : formatPeriode(terdaftar_sejak),
   ]
 }
