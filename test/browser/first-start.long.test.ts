@@ -31,7 +31,8 @@ const sri = await Clerk.sitDown(browser, `http://localhost:${port}`)
 // a page answers only once the database has been made
 sri.page.setDefaultTimeout(0)
 let server = type(first, 'server', '--pekerja')
-let [paper, file] = ['', Buffer.alloc(0)]
+let paper = ''
+let file: Buffer = Buffer.alloc(0)
 after(async () => {
   await browser.close()
   await server.stop()
