@@ -46,6 +46,7 @@ const OF_ALL = [
 const LOCAL: Readonly<Record<string, string>> = {
   ...Object.fromEntries([...OF_SIGN_IN, ...OF_LOG].map((name) => [name, 'written while a worker is down'])),
   ...Object.fromEntries(OF_ALL.map((name) => [name, 'each regency would need each worker'])),
+  jam_laptop: 'the clock of a machine that is no cluster',
   rilis: 'the releases that have served the whole database',
   cadangan: 'backups of the whole database, recorded where they are made',
   gangguan: 'about the installation, and needed while a worker is down',

@@ -7,7 +7,10 @@ const HOURS_AHEAD = { WIB: 0, WITA: 1, WIT: 2 }
 /** A visit from longer ago is a mistyped year or a wrong clock, and tells nothing of today. */
 const OLDEST_VISIT_DAYS = 180
 
-type Moment = Pick<Act, 'now' | 'actor'>
+interface Moment {
+  now: Date
+  actor: Pick<Act['actor'], 'kabkota'>
+}
 
 /** Today where the actor is, for the day on which something happened. Legal limits count in WIB. */
 export function todayOf({ now, actor }: Moment): string {

@@ -1,10 +1,9 @@
 import { LaunchProblem } from '../../platform/db/launch-problem.ts'
+import { isLoopbackAddress } from '../../platform/db/installation/laptop.ts'
 import type { Keystore } from '../../platform/keys/keys.ts'
 import { BACK_PATH, type Instansi, openInstansi } from '../../core/petugas/akun-instansi.ts'
 import type { Config } from '../settings/config.ts'
 import { readOrigin } from '../settings/origin.ts'
-
-const HERE = ['localhost', '127.0.0.1', '[::1]']
 
 /**
  * The sign-in service of the officers' agency; null when none is configured. Throws LaunchProblem unless its address is
@@ -15,7 +14,7 @@ export function readInstansi(config: Config, keystore: Keystore): Instansi | nul
   if (oidc_penerbit === '') return null
   const penerbit = URL.parse(oidc_penerbit)
   const isSafe =
-    penerbit?.protocol === 'https:' || (penerbit?.protocol === 'http:' && HERE.includes(penerbit.hostname))
+    penerbit?.protocol === 'https:' || (penerbit?.protocol === 'http:' && isLoopbackAddress(oidc_penerbit))
   if (!penerbit || !isSafe || rahasia === '')
     throw new LaunchProblem(
       ['terminal.galat.isiTidakSah', { nama: 'SETARA_OIDC_PENERBIT atau SETARA_OIDC_RAHASIA' }],

@@ -5,7 +5,7 @@ import { judgeBackup, judgeCopy, judgeTrial } from './judge-backups.ts'
 import { judgeEndings } from './judge-endings.ts'
 import { judgeSambungan } from './judge-sambungan.ts'
 import type { Folders } from './read-folders.ts'
-import type { Queue, Records } from './read-records.ts'
+import { findLastGood, type Queue, type Records } from './read-records.ts'
 import { findCopyDestinations } from '../settings/config.ts'
 
 // The same limits as in deploy/alerts.yml.
@@ -29,15 +29,16 @@ export function judgeStatus(
   const space = check('space', ...judgeSpace(folders))
   if ('kode' in records)
     return [check('database', ['bad', say('mesin.basis_data.diam', { kode: records.kode })]), space]
+  const awake = withoutTimeOff(records)
   const backups = [
-    check('backup', ...judgeBackup(records, folders, config.database_url === '')),
-    ...(findCopyDestinations(config) ? [check('copy', ...judgeCopy(records))] : []),
-    check('trial', ...judgeTrial(records)),
+    check('backup', ...judgeBackup(awake, folders, config.database_url === '')),
+    ...(findCopyDestinations(config) ? [check('copy', ...judgeCopy(awake))] : []),
+    check('trial', ...judgeTrial(awake)),
   ]
   return [
     check('database', ['good', say('mesin.basis_data.menjawab')]),
     ...(records.nodes.length > 0 ? [check('cluster', judgeNodes(records))] : []),
-    check('worker', judgeWorker(records.queue)),
+    check('worker', judgeWorker(awake)),
     check('jobs', judgeJobs(records.queue), ...judgeMended(records)),
     ...(purpose === 'nyata' ? backups : []),
     space,
@@ -47,6 +48,14 @@ export function judgeStatus(
       ({ isUnused }) => purpose === 'nyata' || !isUnused,
     ),
   ]
+}
+
+/** A laptop that was off gets half an hour to catch up. Until then, ages are judged as at its last backup. */
+function withoutTimeOff(records: Records): Records {
+  const { laptop, queue } = records
+  if (!laptop || (laptop.awake_s ?? 0) > LONGEST_WAIT_S) return records
+  const now = findLastGood(records, 'dibuat')?.waktu ?? records.now
+  return { ...records, now, queue: { ...queue, oldest_s: 0 } }
 }
 
 function judgeNodes({ nodes }: Records): Finding {
@@ -69,7 +78,8 @@ function judgeSpace({ home, data, kunci }: Folders): Finding[] {
   })
 }
 
-function judgeWorker({ workers, oldest_s }: Queue): Finding {
+function judgeWorker({ queue: { workers, oldest_s }, laptop }: Records): Finding {
+  if (laptop?.hasJumped) return ['warn', say('mesin.pekerja.jam')]
   if (workers === 0) return ['bad', say('mesin.pekerja.berhenti')]
   if (oldest_s > LONGEST_WAIT_S)
     return ['bad', say('mesin.pekerja.tertahan', { menit: Math.floor(oldest_s / 60) })]

@@ -7,7 +7,9 @@ import { listAddresses } from '../settings/surel-sender.ts'
 import type { Endings } from './judge-endings.ts'
 import { readEndings } from './read-endings.ts'
 import { readRegional } from '../../platform/db/read-regional.ts'
-import { findInstallation } from '../../platform/db/installation/installation-store.ts'
+import { findInstallation, findOwnVillage } from '../../platform/db/installation/installation-store.ts'
+import { isLoopbackAddress } from '../../platform/db/installation/laptop.ts'
+import { findClockJump } from '../../platform/db/installation/laptop-clock.ts'
 import { type Service, listServices } from '../../platform/db/installation/sambungan.ts'
 import { type Outcome, findNewestOutcomes } from '../../platform/cadangan/read-outcomes.ts'
 
@@ -30,6 +32,15 @@ export interface Records {
   endings: Endings
   /** The regencies whose derived rows a nightly comparison of the last week had to mend. */
   mended: string[]
+  /** Null on any other machine than a village's laptop. */
+  laptop: Laptop | null
+}
+
+export interface Laptop {
+  /** Its clock has jumped, so its worker waits. */
+  hasJumped: boolean
+  /** Since its worker started, which it does anew after a sleep. Null without one. */
+  awake_s: number | null
 }
 
 export interface Queue {
@@ -62,7 +73,19 @@ export async function readRecords(
     nodes,
     endings: await readEndings(pekerja, config, { hasOutage, isHurried }),
     mended: hasOutage ? [] : await listMended(pekerja),
+    laptop: await readLaptop(pekerja, config),
   }
+}
+
+async function readLaptop(pekerja: Reader, { alamat }: Config): Promise<Laptop | null> {
+  if (!isLoopbackAddress(alamat) || (await findOwnVillage(pekerja)) === null) return null
+  const { rows } = await pekerja.query<Pick<Laptop, 'awake_s'>>(
+    `select extract(epoch from now() - min(a.backend_start))::int as awake_s
+     from pg_locks l join pg_stat_activity a using (pid)
+     where l.locktype = 'advisory' and l.classid = $1 and a.datname = current_database()`,
+    [WORK_LOCK],
+  )
+  return { hasJumped: (await findClockJump(pekerja)) !== null, awake_s: rows[0]?.awake_s ?? null }
 }
 
 async function listMended(pekerja: Reader): Promise<string[]> {

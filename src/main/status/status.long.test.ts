@@ -18,6 +18,8 @@ import { changeSurel } from '../../core/petugas/surel.ts'
 import { startDukcapil } from '../../demo/simulasi/dukcapil/dukcapil-server.ts'
 import { createPadanDeps } from '../../records/padan/dukcapil/padan-deps.ts'
 import { judgeStatus } from './judge-status.ts'
+import { readFolders } from './read-folders.ts'
+import { readRecords } from './read-records.ts'
 import { StatusWatch } from './status-watch.ts'
 
 // The command is tried beside a running server, in server.long.test.ts.
@@ -117,6 +119,23 @@ test('an administrator has a task until a copy has left the machine', async () =
   await recordOnly('disalin', '1 hour')
   assert.doesNotMatch(await readHome('agus', '/petugas/kantor'), task)
   await owner.query(`delete from cadangan where jenis = 'disalin'`)
+})
+
+test('a laptop that was off for a month is at fault only when it has had time to catch up', async () => {
+  await backUp('30 days')
+  const [records, folders] = [
+    await readRecords(testDb.db.pools.pekerja, whole.config),
+    await readFolders(whole.config),
+  ]
+  assert.equal(records.laptop, null)
+  const queue = { ...records.queue, workers: 1, oldest_s: 30 * 86_400 }
+  const judge = (awake_s: number, hasJumped = false) =>
+    judgeStatus(whole, { ...records, queue, laptop: { awake_s, hasJumped } }, folders)
+      .filter(({ id }) => ['worker', 'backup'].includes(id))
+      .map(({ level }) => level)
+  assert.deepEqual(judge(1_800), ['good', 'good'])
+  assert.deepEqual(judge(1_801), ['bad', 'bad'])
+  assert.deepEqual(judge(0, true), ['warn', 'good'])
 })
 
 test('a data file that has shrunk or gone is a fault', async () => {

@@ -2,6 +2,7 @@ import { EventEmitter } from 'node:events'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { Logger, parseCronItems, run, type TaskList, type WorkerEvents } from 'graphile-worker'
 import type { Database } from '../../platform/db/pool.ts'
+import { isVillageLaptop } from '../../platform/db/installation/laptop.ts'
 import { describeError } from '../../platform/lib/describe-error.ts'
 import { DAY_MS } from '../../platform/lib/duration.ts'
 import { inSpan } from '../../platform/lib/span.ts'
@@ -12,6 +13,7 @@ import { createJobs } from '../assembly/job-list.ts'
 import type { Log } from '../adapters/log.ts'
 import { openModelIndividu } from '../../records/linkage/model-individu.ts'
 import type { Setara } from '../assembly/setara.ts'
+import { startLaptopWorker } from './laptop-worker.ts'
 import { surviveOutage } from './survive-outage.ts'
 import { Presence } from './worker-presence.ts'
 import { distrustDerived } from './distrust-derived.ts'
@@ -45,10 +47,15 @@ async function forgetFuture({ pools }: Database): Promise<void> {
   )
 }
 
+type Deps = Pick<Setara, 'config' | 'db' | 'keystore' | 'log' | 'urls' | 'kode_desa'> & WithPurpose
+
 /** Runs jobs from the queue, as setara_pekerja, until it is stopped. */
-export async function startWorker(
-  setara: Pick<Setara, 'config' | 'db' | 'keystore' | 'log' | 'urls'> & WithPurpose,
-): Promise<Worker> {
+export function startWorker(setara: Deps): Promise<Worker> {
+  if (!isVillageLaptop(setara)) return startQueue(setara)
+  return startLaptopWorker(setara, (requireDate) => startQueue(setara, requireDate))
+}
+
+async function startQueue(setara: Deps, beforeJob?: () => Promise<void>): Promise<Worker> {
   const { log } = setara
   openModelIndividu()
   const connectionString = setara.urls.setara_pekerja
@@ -74,7 +81,7 @@ export async function startWorker(
     noHandleSignals: true,
     logger: quietLogger(log),
     events,
-    taskList: taskListOf(jobs, () => untilBack(setara.db, over.signal)),
+    taskList: taskListOf(jobs, () => untilBack(setara.db, over.signal), beforeJob),
     parsedCronItems: cronOf(jobs),
   })
   for (const [nama, job] of Object.entries(jobs))
@@ -103,12 +110,14 @@ export async function untilBack({ pools }: Database, end: AbortSignal): Promise<
 export function taskListOf(
   jobs: Readonly<Record<string, Pick<Job, 'run'>>>,
   untilAnswering: () => Promise<void> = async () => {},
+  beforeJob?: () => Promise<void>,
 ): TaskList {
   return Object.fromEntries(
     Object.entries(jobs).map(([nama, job]) => [
       nama,
       async (isi: unknown, { job: { id } }: { job: { id: string } }) => {
         try {
+          await beforeJob?.()
           await inSpan(`pekerjaan ${nama}`, () => job.run(isi, id))
         } catch (error) {
           await untilAnswering()

@@ -2,6 +2,7 @@
 export const TABLES_BY_OWNER: Readonly<Record<string, readonly string[]>> = {
   'src/platform/db': [
     'installation',
+    'jam_laptop',
     'layanan',
     'migrasi',
     'pesan_terkirim',
