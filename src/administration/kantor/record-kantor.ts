@@ -85,11 +85,20 @@ async function insertKantor(
   const juru_isyarat = splitInterpreters(said.juru_isyarat ?? '').join('; ') || null
   const interpreters = { juru_isyarat, ada_juru_isyarat: juru_isyarat !== null }
   const row = { kantor_id, ...shown, ...interpreters, tanya_dtsen, logo, ...place, petugas_id, peran, tugas }
-  if ((await insertRows(act.tx, 'kantor', [row], sql`do nothing`)) === 0) return
+  const ralat_jam = place.kode_desa === null ? 0 : await countClockFaults(act, place.kode_desa)
+  if ((await insertRows(act.tx, 'kantor', [{ ...row, ralat_jam }], sql`do nothing`)) === 0) return
   await recordAudit(act, {
     ...{ jenis: 'kantor.record', kode_kabkota: place.kode_kabkota, subject_id: null },
     isi: { kantor_id, ...shown, ...(place.kode_desa !== null && { kode_desa: place.kode_desa }) },
   })
+}
+
+/** One more than that of a row which a clock ahead has dated, so that the new row stands before it for good. */
+async function countClockFaults({ tx }: Act, kode_desa: string): Promise<number> {
+  const { rows } = await sql<{ faults: number | null }>`
+    select max(ralat_jam + (waktu > jam())::int) as faults from kantor
+    where kode_desa = ${kode_desa} and kode_kabkota = ${kode_desa.slice(0, 4)}`.execute(tx)
+  return rows[0]?.faults ?? 0
 }
 
 /** Numbers are stored as they are dialled in Indonesia: 0812 instead of +62 812. */

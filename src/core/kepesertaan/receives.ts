@@ -53,8 +53,11 @@ const KNOWN: readonly string[] = Object.keys(PROGRAM_BANTUAN)
 const PERSONAL = Object.entries(PROGRAM_BANTUAN).flatMap(([kode, { unit }]) =>
   unit === 'individu' ? kode : [],
 )
+/** What was stored while the clock was ahead comes last, or nothing could correct it. */
+const NEWEST_FIRST = sql`coalesce(created_at > jam() + interval '1 day', false), tanggal_sumber desc,
+  created_at desc nulls last, kepesertaan_id`
 /** Of several words about one holder, that of a party who decides comes first, then the newest. */
-const BEST_FIRST = sql`tegas desc, tanggal_sumber desc, created_at desc nulls last, kepesertaan_id`
+const BEST_FIRST = sql`tegas desc, ${NEWEST_FIRST}`
 
 /**
  * Who receives what: one row of `Receives`, with `kode_kabkota`, for each programme and holder. `status = 'ikut'` receives. Those who
@@ -94,7 +97,7 @@ export function refusesSql(asked: Asked): RawBuilder<unknown> {
   return sql`
     select * from (
       select distinct on (kode_kabkota, program, individu_id, keluarga_id) * from (${factsSql(asked)}) b
-      order by kode_kabkota, program, individu_id, keluarga_id, tanggal_sumber desc, created_at desc, kepesertaan_id) b
+      order by kode_kabkota, program, individu_id, keluarga_id, ${NEWEST_FIRST}) b
     where status = 'menolak'`
 }
 

@@ -2,7 +2,7 @@ import { sql } from 'kysely'
 import type { ActDeps } from '../../platform/audit/act.ts'
 import { runTx } from '../../platform/db/transaction.ts'
 import type { Keystore } from '../../platform/keys/keys.ts'
-import { findStep } from '../../platform/lib/codes/totp.ts'
+import { findStep, isStepAhead } from '../../platform/lib/codes/totp.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { isSandi } from './sandi.ts'
 import type { Undangan } from './undangan-store.ts'
@@ -34,11 +34,12 @@ export async function checkPassword(
     return { known: rows[0], now: at }
   })
   const isRight = await isSandi(keystore, sandi, known?.sandi ?? null)
-  const step = known && findStep(appSecret(keystore, known), angka, now, Number(known.langkah_kode))
+  const last = Number(known?.langkah_kode)
+  const step = known && findStep(appSecret(keystore, known), angka, now, isStepAhead(last, now) ? 0 : last)
   if (!isRight || !step) throw new Problem('petugas.sandi_salah')
   await runTx(db, NOBODY, async (tx) => {
     const { numAffectedRows } = await sql`update petugas_kunci set langkah_kode = ${step}
-      where kunci_id = ${known.kunci_id} and langkah_kode < ${step}`.execute(tx)
+      where kunci_id = ${known.kunci_id} and (langkah_kode < ${step} or langkah_kode = ${last})`.execute(tx)
     if (numAffectedRows !== 1n) throw new Problem('petugas.sandi_salah')
   })
   return known.kunci_id

@@ -47,7 +47,7 @@ export async function findKantorDesa(
 ): Promise<Kantor | null> {
   const { rows } = await publik.query<Kantor>(
     `select ${COLUMNS} from kantor where kode_kabkota = $1 and kode_desa = $2
-     order by waktu desc, kantor_id desc limit 1`,
+     order by ralat_jam desc, waktu desc, kantor_id desc limit 1`,
     [kode_desa.slice(0, 4), kode_desa],
   )
   return rows[0] ?? null
@@ -75,7 +75,7 @@ export function kantorFrom(publik: Pick<pg.Pool, 'query'>) {
 export const currentKantor = (kode_kabkota: string, kode_desa: string | null = null) => sql<Kantor>`
   select ${sql.raw(COLUMNS)} from kantor
   where kode_kabkota = ${kode_kabkota} and kode_desa is not distinct from ${kode_desa}::text
-  order by waktu desc, kantor_id desc limit 1`
+  order by ralat_jam desc, waktu desc, kantor_id desc limit 1`
 
 /** The regency, if exactly one has recorded its office. */
 export async function findOnlyKantor({ tx }: Pick<Act, 'tx'>): Promise<string | null> {
@@ -95,7 +95,7 @@ export async function findOwnKantor({ tx, actor }: Act): Promise<OwnKantor | nul
     select kode_desa, nama, alamat_kantor, jam_buka, nomor_telepon, whatsapp from kantor
     where kode_kabkota = any (${actor.tugas.map((kode) => kode.slice(0, 4))}::text[])
       and kode_desa like any (${actor.tugas.map((kode) => `${kode}%`)}::text[])
-    order by waktu desc, kantor_id desc limit 1`.execute(tx)
+    order by ralat_jam desc, waktu desc, kantor_id desc limit 1`.execute(tx)
   return rows[0] ?? null
 }
 

@@ -79,7 +79,7 @@ async function findBySession(db: Database, session: string, asked?: string): Pro
   const { token_hash, kunci_id, now, dipakai_pada, hasNewDevice } = row
   const roles = await findRoles(db, { token_hash, kunci_id })
   if (!roles) return null
-  if (now.getTime() - dipakai_pada.getTime() >= TOUCH_MS)
+  if (Math.abs(now.getTime() - dipakai_pada.getTime()) >= TOUCH_MS)
     await sql`update petugas_sesi set dipakai_pada = jam() where sesi_hash = ${sesi_hash}`.execute(db.petugas)
   const chosen = asked ?? row.peran
   // The role may have ended while the session was open.

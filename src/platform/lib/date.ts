@@ -102,3 +102,8 @@ export function isDate(text: string): boolean {
 export function addDays(date: string, days: number): string {
   return new Date(Date.parse(`${date}T00:00:00Z`) + days * DAY_MS).toISOString().slice(0, 10)
 }
+
+/** A day that has not begun even in Papua. Only a clock that was ahead stores one, so it yields to any correction. */
+export function isDatedAhead(tanggal: string, now: Date): boolean {
+  return Date.parse(`${tanggal}T00:00+09:00`) > now.getTime()
+}

@@ -12,6 +12,7 @@ import { NEIGHBOURS } from '../../platform/db/protection.ts'
 import { findPerson } from './open-person.ts'
 import { recordPeristiwa } from './events/peristiwa-penting.ts'
 import { requirePast } from '../../core/periode/require-past.ts'
+import { isDatedAhead } from '../../platform/lib/date.ts'
 import { isMissing } from './tell-facts.ts'
 import { PROTECTION_FIELDS, Tersegel } from '../../core/perkara/protection/protection-wish.ts'
 import { requireOffered, storeProtected } from './protection/offer-protection.ts'
@@ -135,6 +136,7 @@ async function requireNewest(
     const before = versions[n + 1]
     const isCorrection = before !== undefined && SOURCES.some((one) => one === version.sumber)
     if (version.tanggal_sumber <= tanggal_sumber || !(isVisit || isCorrection)) continue
+    if (isDatedAhead(version.tanggal_sumber, act.now)) continue
     const isChanged = (name: keyof IndividuFakta) => (version[name] ?? null) !== (before?.[name] ?? null)
     // a correction that changed nothing has confirmed what stood there
     const isConfirmed = isCorrection && !CORRECTABLE.some(isChanged)

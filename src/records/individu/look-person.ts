@@ -14,6 +14,8 @@ import { lookPeristiwa } from './events/look-peristiwa.ts'
 import { MEMBER_COLUMNS, readMembers } from './keluarga/read-members.ts'
 import { FACT_NAMES, type FactName, tellFact, tellSource } from './tell-facts.ts'
 
+const LAST_DAY = '9998-12-31'
+
 /**
  * What the register held about a person at the end of a day: each fact with who said it first and when it was true. For an
  * earlier day also the family, its aid and its dwelling, which have a page of their own for today.
@@ -24,7 +26,8 @@ export async function lookPerson(
   hari: string,
   wilayah: WilayahList,
 ): Promise<Look> {
-  const before = endOfDate(hari)
+  // today's page also has what was saved while the clock was ahead
+  const before = endOfDate(endOfDate(hari) > act.now ? LAST_DAY : hari)
   const versions = await findFaktaRiwayat(act, person.individu_id)
   const title = versions[0] ? shownName(versions[0]) : ''
   const held = versions.filter((_, n) => (versions[n + 1]?.sampai ?? person.created_at) < before)

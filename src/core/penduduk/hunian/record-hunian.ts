@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
+import { isDatedAhead } from '../../../platform/lib/date.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import type { Sumber } from '../individu.ts'
 import { KRITERIA_262, type Kriteria262, tickedKriteria } from '../keluarga/keluarga.ts'
@@ -40,17 +41,18 @@ export async function recordHunian262(
     act.tx,
   )
   const lastOf = new Map(rows.map((row) => [row.keluarga_id, row]))
-  const written = seen.flatMap((hunian) => nextVersions(hunian, lastOf.get(hunian.keluarga_id)))
+  const written = seen.flatMap((hunian) => nextVersions(hunian, lastOf.get(hunian.keluarga_id), act.now))
   await insertHunian(act, written)
   return new Map(written.map((row) => [row.keluarga_id, row.hunian_id]))
 }
 
-function nextVersions(hunian: Hunian262, last: Version | undefined): Version[] {
+function nextVersions(hunian: Hunian262, last: Version | undefined, now: Date): Version[] {
   const hunian_id = last?.hunian_id ?? uuidFrom('hunian', hunian.keluarga_id)
   const next = { ...hunian, hunian_id, versi: (last?.versi ?? 0) + 1 }
   if (!last) return [fillGaps(next, {})]
   if (UNSEEN.includes(last.sumber)) return [fillGaps(next, { ...last, ...tickedKriteria([]) })]
-  if (last.tanggal_sumber <= hunian.tanggal_sumber) return [fillGaps(next, last)]
+  if (last.tanggal_sumber <= hunian.tanggal_sumber || isDatedAhead(last.tanggal_sumber, now))
+    return [fillGaps(next, last)]
   return [fillGaps(next, {}), fillGaps({ ...last, versi: next.versi + 1 }, hunian)]
 }
 

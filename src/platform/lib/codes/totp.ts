@@ -1,4 +1,5 @@
 import { createHmac, timingSafeEqual } from 'node:crypto'
+import { DAY_MS } from '../duration.ts'
 
 const STEP_S = 30
 const DIGITS = 6
@@ -25,6 +26,11 @@ export function findStep(secret: Buffer, typed: string, now: Date, last: number)
     (step) => sent.length === DIGITS && timingSafeEqual(sent, Buffer.from(codeAt(secret, step))),
   )
   return found ?? null
+}
+
+/** Was this step used while the clock was over a day ahead? It would refuse every code until then. */
+export function isStepAhead(step: number, now: Date): boolean {
+  return step * STEP_S * 1000 > now.getTime() + DAY_MS
 }
 
 /** A secret as people type it into an app (RFC 4648, base 32). */
