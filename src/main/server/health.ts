@@ -1,3 +1,4 @@
+import { statfsSync } from 'node:fs'
 import { statfs } from 'node:fs/promises'
 import { join } from 'node:path'
 import { readMigrations } from '../../platform/db/schema/migrate.ts'
@@ -12,6 +13,18 @@ export function createHealthCheck(setara: Pick<Setara, 'db' | 'config'>): () => 
   return async () => {
     const migrasi = await areApplied(setara.db.publik, names)
     return { basis_data: true, migrasi, ruang: await hasRoom(setara) }
+  }
+}
+
+/** One file of PostgreSQL's journal. */
+const JOURNAL_BYTES = 16 * 1024 * 1024
+
+export function isDataDiskFull({ data }: Setara['config']): boolean {
+  try {
+    const { bavail, bsize } = statfsSync(data)
+    return bavail * bsize < JOURNAL_BYTES
+  } catch {
+    return false // a folder that can't be read is another fault
   }
 }
 

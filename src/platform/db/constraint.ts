@@ -1,4 +1,5 @@
 import pg from 'pg'
+import { isDiskFull } from '../lib/describe-error.ts'
 import { Problem, type ProblemCode } from '../lib/problem.ts'
 
 /** What to tell a person when a named database constraint is violated. A test checks each name against the schema. */
@@ -77,16 +78,17 @@ const STATES: Readonly<Record<string, ProblemCode>> = {
   '42501': 'sesi.di_luar_wilayah', // rejected by a grant or a policy
   '08': 'gangguan', // connection error
   '40': 'gangguan', // deadlock or serialisation failure: a retry may succeed
-  '53': 'gangguan', // out of connections, memory or disk
+  '53': 'gangguan', // out of connections or memory
   '55P03': 'gangguan', // lock timeout
   '57': 'gangguan', // cancelled or shut down
 }
 
 /**
- * Maps a database error to a Problem, or to null when it is a bug in the program. It looks at the constraint name and
- * the SQLSTATE, never at the message, because that quotes what people typed.
+ * Maps a database error or a full disk to a Problem, or to null when it is a bug in the program. It never passes the
+ * message on, because that quotes what people typed.
  */
 export function problemOfDatabase(error: unknown): Problem | null {
+  if (isDiskFull(error)) return new Problem('disk_penuh', {}, error)
   if (!(error instanceof pg.DatabaseError)) return null
   const state = error.code ?? ''
   const code = CONSTRAINTS[error.constraint ?? ''] ?? STATES[state] ?? STATES[state.slice(0, 2)]

@@ -82,6 +82,25 @@ test('the response is sent after the commit, and a failure rolls everything back
   assert.equal(await countNotes(), 1)
 })
 
+test('a full disk is named to people and programs, also when the database only stops', async () => {
+  const raise = (code: string) => async (tx: Tx) =>
+    void (await sql.raw(`do $$ begin raise sqlstate '${code}'; end $$`).execute(tx))
+  for (const [fail, isFull, code] of [
+    [raise('53100'), false, 'disk_penuh'],
+    [() => Promise.reject(Object.assign(new Error('full'), { code: 'ENOSPC' })), false, 'disk_penuh'],
+    [raise('57P02'), true, 'disk_penuh'],
+    [raise('57P02'), false, 'gangguan'],
+    [raise('53300'), false, 'gangguan'],
+  ] as const) {
+    const app = createTestApp({ routes: [writing(fail)], hasFullDisk: () => isFull })
+    const send = (accept: string) =>
+      app.inject({ method: 'POST', url: '/catatan', headers: { ...asRatna, accept } })
+    const answer = await send('application/json')
+    assert.deepEqual([answer.statusCode, answer.json().code], [503, code])
+    assert.equal(/Disk .* penuh/.test((await send('text/html')).body), code === 'disk_penuh')
+  }
+})
+
 test('a failed commit is never reported as success', async () => {
   await testDb.owner.query(`create table induk_uji (n int primary key);
     create table anak_uji (n int references induk_uji deferrable initially deferred);

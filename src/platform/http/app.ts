@@ -17,6 +17,8 @@ export interface AppDeps {
   findActor: FindActor
   findExpiry?: FindExpiry
   checkHealth: () => Promise<Health>
+  /** Asked after a failure that names no cause. */
+  hasFullDisk?: () => boolean
   /** All routes except /sehat and the style sheet. main puts this list together. */
   routes: readonly ((app: FastifyInstance) => void)[]
   /** The register contains invented people. */
@@ -68,7 +70,7 @@ export function createApp(deps: AppDeps): FastifyInstance {
   addJsonParser(app)
   addHeaders(app)
   addAccessLog(app)
-  addErrorHandler(app)
+  addErrorHandler(app, deps.hasFullDisk)
   addNetworkLimit(app, deps.perMinute ?? REQUESTS_A_MINUTE)
   addUploadLimit(app, BODY_LIMIT_BYTES, deps.uploads)
   addSession(app, deps.findActor, deps.findExpiry)

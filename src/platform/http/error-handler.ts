@@ -11,9 +11,11 @@ import { problemAnswer } from './problem-page.tsx'
  * Converts every error to a problem of the catalogue. Any other error is a bug: it is logged, and the response has no
  * details.
  */
-export function addErrorHandler(app: FastifyInstance): void {
+export function addErrorHandler(app: FastifyInstance, hasFullDisk?: () => boolean): void {
   app.setErrorHandler<FastifyError | Problem>((error, request, reply) => {
-    const problem = nameSize(toProblem(error), request)
+    const found = nameSize(toProblem(error), request)
+    // PostgreSQL stops when it can't write its journal, and all that arrives here is a lost connection
+    const problem = found.code === 'gangguan' && hasFullDisk?.() ? new Problem('disk_penuh') : found
     if (problem.status >= 500) request.log.error(describeError(error), 'gagal')
     const wait = problem.data['tunggu_s']
     if (problem.status === 429 && wait !== undefined) reply.header('retry-after', String(wait))
