@@ -92,7 +92,7 @@
     )).flatten().map(table.cell.with(breakable: false)))
 
   Sesudah mengantar, buka “Surat untuk diserahkan”. Tandai yang belum sampai, lalu catat sekaligus.
-  Surat yang isinya sudah dibaca warga di situs tidak tampil di sana. Teruskan pesan warga ke #d.dari.
+  #if d.situs [Surat yang isinya sudah dibaca warga di situs tidak tampil di sana.] Teruskan pesan warga ke #d.dari.
 ]
 
 #let sheets(letter) = {

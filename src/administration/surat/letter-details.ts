@@ -1,4 +1,5 @@
 import type { Act } from '../../platform/audit/act.ts'
+import { isActOnLaptop } from '../../platform/db/installation/laptop.ts'
 import { describeOffice } from '../../core/export/letterhead.ts'
 import { KABAR_RULES, LETTER_ONLY } from '../../core/kabar/kabar-rules.ts'
 import { findBahasaBulk } from '../../core/penduduk/bahasa-store.ts'
@@ -46,6 +47,8 @@ export interface Details {
   languages: ReadonlyMap<string, Bahasa>
   /** The site at which a ticket is opened. */
   host: string | null
+  /** False on a village's laptop, where a ticket opens nothing from home. */
+  hasSite: boolean
 }
 
 /**
@@ -69,6 +72,7 @@ export async function readDetails(act: Act, letters: readonly Letter[]): Promise
     isByOffice,
     now: act.now,
     host: act.asal?.origin.replace(/^https?:\/\//, '') ?? null,
+    hasSite: !isActOnLaptop(act),
     languages: await findBahasaBulk(
       act,
       [...notices, ...letters.flatMap((one) => one.guardian ?? [])].map(({ individu_id }) => individu_id),

@@ -121,13 +121,13 @@ interface Bundle {
 }
 
 function bundleByVillage(
-  { now }: Act,
+  act: Act,
   wilayah: WilayahList,
   letters: readonly Letter[],
   written: ReadonlyMap<string, Formed[]> = new Map(),
 ): Bundle[] {
   return [...Map.groupBy(letters, ({ first }) => first.kode_desa)].map(([kode_desa, own]) => ({
-    pengantar: writeSheet(kode_desa, own, wilayah, now),
+    pengantar: writeSheet(kode_desa, own, wilayah, act),
     surat: own.map(({ surat_id }) => written.get(surat_id)).filter((one) => one !== undefined),
   }))
 }

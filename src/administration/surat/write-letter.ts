@@ -105,7 +105,7 @@ function writeIn(bahasa: Bahasa, letter: Letter, details: Details, wilayah: Wila
   if (said.some(({ keberatan }) => keberatan)) advice.push(words.keberatan[first.isOpen ? 'cara' : 'caraTim'])
   if (notices.some((one) => sayChanges(bahasa, one, details.changes.get(one.kabar_id))))
     advice.push(formatText(bahasa, 'suratUbah.keliru'))
-  const tickets = writeTickets(bahasa, letter, details)
+  const tickets = details.hasSite ? writeTickets(bahasa, letter, details) : null
   const carrier = first.isOpen ? 'desa' : 'tim'
   // the office gives no new PIN for an objection
   const mayRenew = tickets !== null && !notices.every(({ kode }) => kode.startsWith('sanggahan.'))

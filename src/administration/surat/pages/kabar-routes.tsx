@@ -6,6 +6,7 @@ import { uuid7 } from '../../../platform/lib/uuid.ts'
 import { KodeDesa, Uuid } from '../../../core/perkara/fields.ts'
 import { addPage } from '../../../platform/http/add-page.ts'
 import { rolesOf } from '../../../core/perkara/act-roles.ts'
+import { isActOnLaptop } from '../../../platform/db/installation/laptop.ts'
 import { KARTU_ROLES } from '../kartu/kartu-address.ts'
 import { pickRouted } from '../letter-needs.ts'
 import { arrangeLetters } from '../arrange-letters.ts'
@@ -56,7 +57,7 @@ export function addKabarPages(scope: FastifyInstance, deps: PageDeps): void {
           hasUnprinted={asked !== undefined || unprinted.length > 0}
           deliveries={await listDeliveries(act)}
           hasVillages={!isVillage(act) || new Set(notices.map((one) => one.kode_desa)).size > 1}
-          hasKartu={KARTU_ROLES.some((peran) => peran === act.actor.peran)}
+          hasKartu={!isActOnLaptop(act) && KARTU_ROLES.some((peran) => peran === act.actor.peran)}
           peristiwa_id={uuid7(act.now)}
           now={act.now}
         />

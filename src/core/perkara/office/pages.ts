@@ -15,15 +15,15 @@ import { isOfProgram } from './moved.ts'
 import { findTurns } from '../queue/queue-store.ts'
 import { createMemo } from '../../../platform/lib/memory/memoize.ts'
 import { isVillageRegister } from '../../../platform/db/installation/pihak.ts'
+import { isActOnLaptop } from '../../../platform/db/installation/laptop.ts'
 import { VILLAGE_PAGES, villagePostOf } from '../../petugas/village-preset.ts'
 
 /** The pages that an officer's role works on, each once. It asks no database. */
 export function listPages(act: Act, deps: Declared): MenuLink[] {
   if (isVillageRegister(act))
-    return VILLAGE_PAGES[villagePostOf(act.actor)].map((page) => ({
-      href: `/petugas/${page}`,
-      text: say(`register_desa.menu.${page}`),
-    }))
+    return VILLAGE_PAGES[villagePostOf(act.actor)]
+      .filter((page) => page !== 'kartu' || !isActOnLaptop(act))
+      .map((page) => ({ href: `/petugas/${page}`, text: say(`register_desa.menu.${page}`) }))
   const sections = sectionsOf(act, deps).filter(
     ({ path, isRare, begins }) => !isRare && !begins && path.startsWith('/petugas/'),
   )
