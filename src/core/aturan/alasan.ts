@@ -160,7 +160,9 @@ export function getAlasan(kode: string): Alasan & { kode: KodeAlasan } {
   const asal = kode.startsWith(REMOVED) ? kode.slice(REMOVED.length) : kode
   if (!Object.hasOwn(ALASAN, kode) || !isKodeAlasan(asal))
     throw new RangeError(`a reason that is not in the catalogue: ${kode}`)
-  return { ...BERKATA[asal], kode: asal }
+  // read anew: a village's register gives the catalogue its own words after this file was loaded
+  const [kata, ubah] = [findText('id', `alasan.${asal}.kata`), findText('id', `alasan.${asal}.ubah`)]
+  return { ...BERKATA[asal], kode: asal, ...(kata && ubah && { kata, ubah }) }
 }
 
 function isKodeAlasan(kode: string): kode is KodeAlasan {

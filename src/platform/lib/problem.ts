@@ -58,8 +58,9 @@ function formatPesan(code: ProblemCode, data: Problem['data']): string {
     : pesan
 }
 
+/** Not from PROBLEMS, which is read before a village's register gives the catalogue its own words. */
 function readIndonesian(code: ProblemCode, data: Problem['data']): ProblemTexts {
-  return 'habis_sejak' in data ? readTexts(code, (key) => textOf('id', key), data) : PROBLEMS[code]
+  return readTexts(code, (key) => textOf('id', key), data)
 }
 
 /** With `data.habis_sejak` a credential has expired. That has texts of its own, under the code that programs know. */

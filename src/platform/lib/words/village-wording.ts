@@ -1,8 +1,9 @@
 import VILLAGE from './desa.json' with { type: 'json' }
+import LAPTOP from './laptop.json' with { type: 'json' }
 import { type Bahasa, rewordCatalogues } from './words.ts'
 
-/** Whole texts that differ in a village's own register, by key and language. */
-const OWN_TEXTS: Readonly<Record<string, Partial<Record<Bahasa, string>>>> = VILLAGE
+/** Whole texts that differ in a village's own register, or on its laptop, by key and language. */
+type OwnTexts = Readonly<Record<string, Partial<Record<Bahasa, string>>>>
 
 /** What the holders of a role are called there. The longer name of a pair stands first. */
 const TITLES: Partial<Record<Bahasa, Readonly<Record<string, string>>>> = {
@@ -15,6 +16,9 @@ const TITLES: Partial<Record<Bahasa, Readonly<Record<string, string>>>> = {
     'kepala dinas sosial': 'kepala desa',
     'kepala dinas': 'kepala desa',
     'admin kabupaten/kota': 'operator desa',
+    'admin kabupaten atau kota': 'operator desa',
+    'admin kabupaten': 'operator desa',
+    'admin kabkota': 'operator desa',
     'admin dinas': 'operator desa',
     administrator: 'operator desa',
     admin: 'operator desa',
@@ -38,10 +42,11 @@ export function withOwnTitles(sentence: string): string {
 }
 
 /** Gives every text the words of a village's own register. */
-export function useVillageWording(): void {
+export function useVillageWording({ isLaptop = false } = {}): void {
   isInUse = true
+  const ownTexts: OwnTexts = isLaptop ? { ...VILLAGE, ...LAPTOP } : VILLAGE
   rewordCatalogues((bahasa, key, text) => {
-    const own = OWN_TEXTS[key]?.[bahasa]
+    const own = ownTexts[key]?.[bahasa]
     return own ?? (OFFICERS_TEXT.test(key) ? retitle(text, TITLES[bahasa] ?? {}) : text)
   })
 }
