@@ -217,6 +217,15 @@ async function copyBeside(button) {
   for (const one of copyButtons) one.textContent = one === button ? one.dataset.salin : copyWord
 }
 
+// A download leaves its page open, and the next person at the desk would find the password in it.
+addEventListener('submit', ({ target }) => {
+  const secrets = target.querySelectorAll('[type=password], [autocomplete=one-time-code]')
+  // by then the browser has read the form
+  setTimeout(() => {
+    for (const field of secrets) field.value = ''
+  })
+})
+
 let isTyped = false
 addEventListener('input', ({ target }) => {
   if (target.matches('textarea')) isTyped = true

@@ -54,7 +54,8 @@ function answerOf(credential, response) {
   return { id, rawId: id, type, response, clientExtensionResults: credential.getClientExtensionResults() }
 }
 
-form.addEventListener('submit', (event) => {
+// who signs with a password has no such form
+form?.addEventListener('submit', (event) => {
   event.preventDefault()
   void askAndSend()
 })
