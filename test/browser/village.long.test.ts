@@ -5,6 +5,7 @@ import { codeAt } from '../../src/platform/lib/codes/totp.ts'
 import { readBase32 } from '../support/accounts.ts'
 import { root } from '../support/cluster.ts'
 import { inventOpenSidRows } from '../support/files/opensid-export.ts'
+import { readText } from '../support/files/pdf-text.ts'
 import { readSheets } from '../support/files/read-sheets.ts'
 import { shapeOf } from '../support/pages/crawl.ts'
 import { openSite } from './alone-site.ts'
@@ -27,7 +28,10 @@ const rows = inventOpenSidRows(40)
 const heads = rows.filter(({ kk_level }) => kk_level === '1')
 const submissions: string[] = []
 let [minute, secret] = [0, Buffer.alloc(0)]
+let deathForm = ''
 const roleChanges: string[] = []
+const scriptErrors: string[] = []
+for (const { page } of [sri, sugeng]) page.on('pageerror', ({ message }) => scriptErrors.push(message))
 for (const { page } of [sri, sugeng])
   page.on('request', (request) => {
     // a task's button is a link that names its role
@@ -43,9 +47,9 @@ const csvOf = (list: readonly object[]) =>
   `${[Object.keys(list[0] ?? {}), ...list.map(Object.values)].map((row) => row.join()).join('\n')}\n`
 
 /** Each code works once, so the clock moves on first. */
-async function nextCode() {
-  await site.setMinute(DAY, (minute += 1))
-  return codeAt(secret, Math.floor((Date.parse(`${DAY}T09:00:00+07:00`) + minute * 60_000) / 30_000))
+async function nextCode(day = DAY) {
+  await site.setMinute(day, (minute += 1))
+  return codeAt(secret, Math.floor((Date.parse(`${day}T09:00:00+07:00`) + minute * 60_000) / 30_000))
 }
 
 async function home(who: Clerk) {
@@ -79,6 +83,13 @@ async function downloadByPassword(words: string) {
   await sri.enter({ tanda_sandi: PASSWORD, tanda: await nextCode() })
   const [file] = await Promise.all([sri.page.waitForEvent('download'), sri.page.click('button.send')])
   return Buffer.concat(await (await file.createReadStream()).toArray())
+}
+
+async function signIn(day: string) {
+  const angka = await nextCode(day)
+  await sri.page.goto('/petugas/masuk/sandi')
+  await sri.enter({ nama_masuk: 'sri', sandi: PASSWORD, angka })
+  await sri.press(sri.page.locator('main form button'))
 }
 
 async function tickAll() {
@@ -146,10 +157,12 @@ test('a wrong password signs nothing, and is not shown again; a code works once'
   const code = await nextCode()
   await sri.enter({ tanda_sandi: 'bukan sandinya sama sekali', tanda: code })
   await sri.press(sri.page.locator('button.send'))
-  await sri.sees('belum cocok')
+  await sri.sees('belum cocok', 'Samakan tanggal, jam')
   assert.doesNotMatch(await sri.page.content(), /bukan sandinya/)
   await sri.enter({ tanda_sandi: PASSWORD, tanda: code })
   await Promise.all([sri.page.waitForEvent('download'), sri.page.click('button.send')])
+  await sri.page.waitForFunction(() => !document.querySelector('[type=password]:valid, [name=tanda]:valid'))
+  assert.deepEqual(scriptErrors, [])
   await sri.page.goto(sri.page.url())
   await sri.enter({ tanda_sandi: PASSWORD, tanda: code })
   await sri.press(sri.page.locator('button.send'))
@@ -162,6 +175,7 @@ test('a walk-in proposal is interviewed, agreed and typed, and then waits for no
   await sri.go('Usulkan keluarga ini')
   await sri.sees('SAPA 129')
   await sri.send()
+  await sri.sees('Untuk menanyakan kabarnya, bawa kertas ini ke kantor desa')
   const [, tiket = '', pin = ''] = /Tiket (\w+), PIN (\d+)/.exec(await sri.read()) ?? []
   await sri.page.goto(family)
   await sri.go('Catat wawancara')
@@ -197,6 +211,29 @@ test('a walk-in proposal is interviewed, agreed and typed, and then waits for no
   await citizen.enter({ tiket, pin })
   await citizen.go('Buka bantuan')
   await citizen.sees('Desa sudah mengetik usulan ini')
+})
+
+test('a laptop offers no cards, and its letters send nobody to a site', async () => {
+  assert.equal(await sri.page.locator('a[href^="/petugas/kartu"]').count(), 0)
+  assert.equal((await sri.page.goto('/petugas/kartu'))?.status(), 404)
+  await sri.sees('menanyakan bantuannya di kantor desa')
+  await openFamily(headOf(11).nik)
+  await sri.go('Usulkan keluarga ini')
+  await sri.send()
+  await sri.page.goto('/petugas/usulan/listUsulan')
+  await tickAll()
+  await sri.send()
+  await openTask(sri, 'musyawarah')
+  await sri.send({ langkah: 'decideMusyawarah.tidak_disepakati', alasan: 'mampu' })
+  await site.work()
+  await openTask(sri, 'Cetak surat keputusan')
+  const [file] = await Promise.all([
+    sri.page.waitForEvent('download'),
+    sri.page.click('main :is(a, button):has-text("Cetak")'),
+  ])
+  const letters = readText(Buffer.concat(await (await file.createReadStream()).toArray())).join(' ')
+  assert.match(letters, /Datanglah ke kantor desa/)
+  assert.doesNotMatch(letters, /localhost|Tiket|PIN|situs|Menurut pemeriksaan/)
 })
 
 test('a request for secrecy is refused, and nothing of it is stored', async () => {
@@ -238,6 +275,7 @@ test('the head confirms recorded aid and a death, and both take a wrong list bac
   await sri.send({ arah: 'meninggal', sumber: 'keluarga', bukti: 'Istrinya datang', tanggal_meninggal: DAY })
   await openTask(sugeng, 'Pastikan laporan kematian')
   await sugeng.go('Catat kata')
+  deathForm = sugeng.page.url().replace(/&.*/, '')
   await sugeng.send({ arah: 'meninggal', sumber: 'desa', bukti: 'Surat kematian' })
   await sugeng.sees('Orangnya tercatat meninggal')
   await sri.page.goto(file)
@@ -252,6 +290,21 @@ test('the head confirms recorded aid and a death, and both take a wrong list bac
   await sri.sees(/ditegaskan kepala desa untuk: PKH/)
 })
 
+test('the operator confirms the head’s word that somebody lives', async () => {
+  await sugeng.page.goto(deathForm)
+  await sugeng.send({ arah: 'hidup', sumber: 'kunjungan', bukti: 'Bertemu orangnya' })
+  await site.work()
+  await openTask(sri, 'Periksa catatan bantuan dari kepala desa')
+  await sri.go('Periksa akibatnya')
+  await sri.send()
+  await sri.enter({ tanda_sandi: PASSWORD, tanda: await nextCode() })
+  await sri.send()
+  await site.work()
+  await home(sri)
+  await sri.sees('120 orang')
+  assert.doesNotMatch(await sri.read(), /Periksa catatan/)
+})
+
 test('a name that is not to be printed does not come back with the next import', async () => {
   const { nik, nama } = rowAt(100)
   await openFamily(nik)
@@ -263,7 +316,7 @@ test('a name that is not to be printed does not come back with the next import',
   await importList('penduduk', 'penduduk-baru.csv', csvOf(again))
   await sri.sees('Orang baru 0')
   await home(sri)
-  await sri.sees('118 orang')
+  await sri.sees('119 orang')
   await home(sugeng)
   await sugeng.page.fill('.find input[name=nama]', nik)
   await Promise.all([sugeng.page.waitForEvent('load'), sugeng.page.keyboard.press('Enter')])
@@ -310,7 +363,7 @@ test('no page that they can reach speaks for a social office, or leads to a clos
       )
       const texts = html.replaceAll(/<(option|style)[^]*?<\/\1>/g, '').split(/<[^>]+>/)
       const spoken = texts.filter((text) =>
-        /dinas sosial|kepala dinas|verifikator|\b(camat|admin|pusdatin)\b/i.test(text),
+        /dinas sosial|kepala dinas|verifikator|\b(camat|admin|pusdatin)\b|desa kab|menu Kantor/i.test(text),
       )
       faults.push(...spoken.filter((text) => !text.includes('171')).map((text) => `${url}: ${text}`))
     }
@@ -328,24 +381,93 @@ test('closed doors say whom to ask, and the head is given none of the operator�
   for (const [who, path] of [
     [sri, '/petugas/pertolongan'],
     [sri, '/petugas/petugas/invitePetugas'],
-    [sri, '/petugas/catatan_bantuan/confirmCatatan'],
     [sugeng, '/petugas/impor'],
     [sugeng, '/petugas/individu/correctIndividu'],
   ] as const)
     assert.equal((await who.page.goto(path))?.status(), 404, path)
 })
 
+test('a refusal has the village’s words, and an old invitation mentions the clock', async () => {
+  await citizen.page.goto(/\/petugas\/undangan\/\w+/.exec(site.screen)?.[0] ?? '')
+  await citizen.sees('Periksa tanggal komputer ini')
+})
+
+test('a month switched off asks nothing, and the man who lives is paid again', async () => {
+  await site.turnTo('2027-02-20')
+  await signIn('2027-02-20')
+  await sri.sees('1. Penduduk')
+  await sri.go('Buka BLT', 'Buka tahap')
+  await sri.send()
+  await sri.sees('Cetak daftar tanda terima (4)')
+  assert.doesNotMatch(await sri.read(), /ditahan|meninggal/i)
+})
+
+test('after a jump of 45 days the pages wait, until the clock is mended', async () => {
+  await site.setMinute('2027-04-06', minute + 2)
+  assert.equal((await sri.page.goto('/petugas/cari'))?.status(), 409)
+  await sri.sees('Benarkah hari ini 6 April 2027?', 'tanggalnya 20 Februari 2027', 'Masuk untuk')
+  assert.equal((await sri.page.request.get('/sehat')).status(), 200)
+  const headers = { origin: new URL(sri.page.url()).origin }
+  await citizen.page.request.post('/petugas/jam', { form: { hari: '2027-04-06' }, headers })
+  await sri.go('Periksa lagi')
+  await sri.sees('Benarkah')
+  await site.setMinute('2027-02-20', minute)
+  await sri.go('Periksa lagi')
+  await sri.sees('1. Penduduk')
+})
+
+test('what was saved a year ahead yields to a correction once the clock is mended', async () => {
+  const { nik, nama } = headOf(5)
+  async function save(day: string, words: string, status_kepesertaan: string) {
+    await signIn(day)
+    await sri.go('Tegaskan: hari ini')
+    await openFamily(nik)
+    const family = sri.page.url()
+    await sri.go('Catat wawancara')
+    await sri.send({ rumah_lantai: words })
+    await sri.page.goto(family)
+    await sri.go(nama)
+    const person = sri.page.url()
+    const about = `?individu_id=${/individu\/([\w-]+)/.exec(person)?.[1]}`
+    await sri.page.goto(`/petugas/individu/correctIndividu${about}`)
+    await sri.send({ alamat: `Gang ${words}`, menurut: 'warga', bukti: 'Katanya', mulai: day })
+    await sri.page.goto(`/petugas/individu/recordKepesertaan${about}`)
+    await sri.send({ program_bantuan: 'PKH', status_kepesertaan, bukti: 'Kartunya', mulai: day })
+    await sugeng.page.context().clearCookies({ name: /petugas/ })
+    await sugeng.page.goto('/petugas/masuk')
+    await sugeng.press(sugeng.page.locator('form[data-kunci] button'))
+    await sugeng.page.goto('/petugas/catatan_bantuan')
+    await sugeng.go('Periksa akibatnya')
+    await sugeng.send()
+    await sugeng.send()
+    await sri.page.goto('/petugas/desa/recordKantorDesa')
+    await sri.send({ nama_kantor: 'Balai desa', alamat_kantor: `Jalan ${words}`, jam_buka: 'Pagi' })
+    await site.work()
+    await citizen.page.goto('/')
+    await citizen.sees(`Jalan ${words}`)
+    await sri.page.goto(person)
+    await sri.sees(`Alamat Gang ${words}`, '20 Februari 2028 Data diperbaiki')
+    await sri.page.goto(family)
+    await sri.sees(
+      `Lantai: ${words}`,
+      status_kepesertaan === 'ikut' ? 'keluarganya menerima' : 'keluarganya berhenti',
+    )
+  }
+  await save('2028-02-20', 'Tanah', 'ikut')
+  await save('2027-02-21', 'Keramik', 'berhenti')
+})
+
 test('the year’s account lists a recovery, and another name hands a post over', async () => {
   await site.command('petugas', 'undang', 'Sugeng Riyadi')
   await home(sri)
   await sri.go('Buka BLT', 'Laporan tahunan')
-  await sri.sees('Tidak ada pihak luar', 'diganti lewat perintah tahun ini: Sugeng Riyadi, 12 Januari 2027.')
-  await site.turnTo('2027-01-13')
+  await sri.sees('Tidak ada pihak luar', 'diganti lewat perintah tahun ini: Sugeng Riyadi, 21 Februari 2027.')
+  await site.turnTo('2027-02-22')
   const screen = await site.reinstall(['', 'Dewi Anggraeni', ''])
   assert.match(screen, /Dewi Anggraeni, operator desa/)
   await sugeng.page.goto(/\/petugas\/undangan\/\w+/.exec(screen)?.[0] ?? '')
   await sugeng.go('Buat kunci')
   await sugeng.go('Buka BLT', 'Laporan tahunan')
-  await sugeng.sees('Dewi Anggraeni, 13 Januari 2027')
+  await sugeng.sees('Dewi Anggraeni, 22 Februari 2027')
   assert.notEqual((await sri.page.goto('/petugas/cari'))?.status(), 200)
 })

@@ -88,6 +88,8 @@ test('nobody confirms their own note, also not under another role or by naming a
 test('the second human is a head, or a verifikator for a head’s note, and both accounts are confirmed', async () => {
   const note = await storeNote(budi)
   await check(actor('sri'), wordOf(actor('sri'), note), 'catatan_putusan', 'catatan_putusan_peran')
+  const asInVillage = wordOf(actor('sri'), note, { pihak_luar: 'dinas' })
+  await key(actor('sri'), asInVillage, 'catatan_putusan', 'catatan_putusan_desa')
   assert.deepEqual(await direct(testDb, budi, [wordOf(budi, await storeNote(hendra))]), [1])
   await check(
     { ...hendra, isUnconfirmed: true },

@@ -10,6 +10,7 @@ import type { JsonObject } from '../../platform/lib/codes/jcs.ts'
 import { inSpan } from '../../platform/lib/span.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { requireTanda } from '../petugas/tanda-kunci.ts'
+import { requireVillageSecond } from './approval/village-second.ts'
 import { checkFileSizes } from './check-file-sizes.ts'
 import { claimFiles } from './claim-files.ts'
 import type { CaseCorrection, Correction } from './undo/correction.ts'
@@ -344,6 +345,7 @@ async function callOffice<F extends TProperties, R extends TSchema>(
     // what the ministry has proposed may lie on a worker that is down
     if (kedua !== peran && !isInReach(act.tx, NASIONAL)) throw new WorkerDown()
     if (kedua !== peran) throw new Problem('perkara.tanpa_paraf', { peran: kedua })
+    requireVillageSecond(act, tindakan, oleh)
     const input = await asOnPage(await readSent(act, spec, sent, null))
     await spec.check?.(act, input)
     await requireSigned(input)
