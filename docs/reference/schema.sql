@@ -499,6 +499,7 @@ create table kantor (
   juru_isyarat text,
   ada_juru_isyarat boolean default false not null,
   tanya_dtsen boolean default true not null,
+  ralat_jam integer default 0 not null,
   primary key (kantor_id, kode_kabkota),
   check (alamat_kantor ~ '\S'),
   constraint kantor_desa check (((kode_desa ~ '^[0-9]{10}$') and starts_with(kode_desa, kode_kabkota))),
@@ -520,7 +521,7 @@ create policy buat on kantor for insert with check (dalam_lingkup(kode_kabkota, 
 grant select on kantor to setara_nasional, setara_pekerja, setara_petugas;
 grant insert on kantor to setara_petugas;
 grant select (kantor_id, kode_desa, nama, alamat_kantor, jam_buka, nomor_telepon, whatsapp, sms, logo, waktu,
-    kode_kabkota, ada_juru_isyarat) on kantor to setara_publik;
+    kode_kabkota, ada_juru_isyarat, ralat_jam) on kantor to setara_publik;
 
 create table permintaan (
   permintaan_id uuid not null,
@@ -6071,17 +6072,20 @@ create table catatan_putusan (
   impor_id uuid,
   waktu timestamptz default jam() not null,
   kode_kabkota text not null,
+  pihak_luar text,
   primary key (catatan_id, diterima, kode_kabkota),
   constraint catatan_dua_orang check (pemutus_id <> pencatat_id),
   constraint catatan_lama_tetap check ((diterima or (jenis <> 'lama'))),
   constraint catatan_putusan_diakui check (diakui_sesi()),
   constraint catatan_putusan_peran check (case when (impor_id is null) then ((peran_pemutus = 'kepala_opd')
-      or ((peran_pemutus = 'verifikator') and (peran_pencatat = 'kepala_opd'))) else ((impor_id = bundel_id)
-      and (jenis = 'impor') and (peran_pemutus = 'pusdatin')) end),
+      or ((peran_pemutus = 'verifikator') and ((peran_pencatat = 'kepala_opd') or ((peran_pencatat = 'verifikator')
+      and (not (pihak_luar is distinct from 'dinas')))))) else ((impor_id = bundel_id) and (jenis = 'impor')
+      and (peran_pemutus = 'pusdatin')) end) not valid,
   constraint catatan_tak_ditolak check ((diterima
       or (jenis <> all (array['hidup', 'pisah', 'pulih', 'kelahiran', 'reaktivasi', 'segel'])))) not valid,
   constraint catatan_putusan_catatan foreign key (catatan_id, jenis, bundel_id, pencatat_id, peran_pencatat,
       kode_kabkota) references catatan_bantuan(catatan_id, jenis, bundel_id, pencatat_id, peran_pencatat, kode_kabkota),
+  constraint catatan_putusan_desa foreign key (pihak_luar) references pihak_luar(pihak) not valid,
   constraint catatan_putusan_impor foreign key (impor_id, pencatat_id, pemutus_id)
       references impor_berdua(impor_id, pengirim_id, penyetuju_id)
 );
@@ -8115,6 +8119,14 @@ create policy buat on pembayaran_kata for insert with check (dalam_lingkup(kode_
     and (petugas_id = petugas_sesi()) and (peran_sesi() = 'kepala_opd') and diakui_sesi() and baru_saja(waktu));
 grant select on pembayaran_kata to setara_nasional, setara_pekerja, setara_petugas;
 grant insert on pembayaran_kata to setara_petugas;
+
+create table jam_laptop (
+  single boolean default true not null,
+  waktu timestamptz not null,
+  primary key (single),
+  check (single)
+);
+grant insert, select, update on jam_laptop to setara_pekerja, setara_petugas;
 
 create or replace function sebar(tabel regclass, kolom text default null) returns void language plpgsql as $$
 begin

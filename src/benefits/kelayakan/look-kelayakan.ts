@@ -11,7 +11,7 @@ import { readSteps } from '../../core/perkara/read-steps.ts'
 import { formatPeriode, formatTanggal } from '../../core/periode/calendar.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import { nameOfProgram } from '../../core/aturan/load-programs.ts'
-import { WORDS } from '../../intake/usulan/public.ts'
+import { suggestRefusalWords } from '../../intake/usulan/public.ts'
 import { hideMeeting, lookTemuan, lookVerifikasi, visitToday } from '../verifikasi/public.ts'
 import { ANSWER_DAYS, type Kelayakan } from './details.ts'
 import { findPlaces } from './find-places.ts'
@@ -75,7 +75,7 @@ export async function lookKelayakan(act: Act, perkara: Perkara): Promise<Look> {
       ...(await lookTemuan(act, { ...perkara, keluarga_id: null })),
     ],
     choices: { ...unknown?.choices, ...(await hideMeeting(act, perkara)) },
-    words: WORDS,
+    words: suggestRefusalWords(),
     values: act.actor.peran === 'petugas_lapangan' ? visitToday(act) : {},
   }
 }

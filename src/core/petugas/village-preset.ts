@@ -28,11 +28,11 @@ const ACTS: ByRole = {
       'recordInterview', 'correctIndividu', 'moveIndividu', 'joinKeluarga', 'leaveKeluarga', 'tellKematian',
       'undoPeristiwa', 'recordPindahKeluar', 'recordKepesertaan', 'sealIndividu', 'unsealIndividu', 'mendIndividu',
       'decideBeda', 'decideKolom', 'judgePasangan', 'judgePasanganPasti', 'unmergeIndividu', 'takeBackDesil',
-      'resolveTemuan', 'refuseUsul',
+      'resolveTemuan', 'refuseUsul', 'confirmCatatan', 'refuseCatatan',
     ],
     admin_kabkota: [
       'approveImpor', 'answerImpor', 'takeBackRegister', 'recordDesil', 'takeSusunan', 'nameSusunan', 'forgetSusunan', 'retryKerja',
-      'discardKerja',
+      'discardKerja', 'refuseUsul',
     ],
   },
   head: {
@@ -54,9 +54,9 @@ const WORK: ByRole = {
     operator_desa: ['buka_tahap_desa', 'temuan_desa', 'penerima_pergi', 'penerima_ganda', 'kabar', 'usul_berakhir'],
     verifikator: [
       'beda', 'beda_kolom', 'telaah', 'telaah_pasti', 'penerima_mirip', 'anomali', 'kematian', 'surat_keputusan',
-      'ubahan_ditolak', 'persetujuan_verifikator', 'beda_absen', 'bantuan_pisah',
+      'ubahan_ditolak', 'persetujuan_verifikator', 'beda_absen', 'bantuan_pisah', 'catatan_verifikator', 'ubahan_sampel',
     ],
-    admin_kabkota: ['impor_ditinggal', 'impor_dibaca', 'impor_ragu', 'impor_ditahan'],
+    admin_kabkota: ['impor_ditinggal', 'impor_dibaca', 'impor_ragu', 'impor_ditahan', 'persetujuan_admin_kabkota'],
   },
   head: {
     verifikator: ['persetujuan_verifikator', 'kematian'],

@@ -16,7 +16,7 @@ import { type Catatan, findCatatan } from '../../core/perkara/catatan.ts'
 import type { Cell, Identity, Look, Section } from '../../core/perkara/look.ts'
 import type { Perkara } from '../../core/perkara/perkara-store.ts'
 import { subjectOf } from '../../core/perkara/write-steps.ts'
-import { ALASAN_TIDAK_LAYAK } from '../../core/aturan/alasan.ts'
+import { ALASAN_TIDAK_LAYAK, getAlasan } from '../../core/aturan/alasan.ts'
 import type { Usulan } from './details.ts'
 import { splitPrograms } from './family-program.ts'
 import { PERAN_FOTO } from '../../core/foto/foto.ts'
@@ -69,7 +69,7 @@ export async function lookUsulan(
   const person = [tellPerson({ ...fakta, nik }, rinci, { isCompared: isDecider, listed, asked })]
   if (isDecider && (await isNikElsewhere(act, perkara))) person[0]?.rows.push(tellNikElsewhere())
   if (hidesPerson(perkara)) person[0]?.rows.push(tellReach())
-  const look = { title: shownName(fakta), asked, words: WORDS }
+  const look = { title: shownName(fakta), asked, words: suggestRefusalWords() }
   if (!PERAN_FOTO.includes(act.actor.peran)) return { ...look, sections: person, isReported: false }
   const catatan = await findCatatan(act, usulan, perkara)
   const form = catatan.find(({ jenis }) => jenis === 'pernyataan')
@@ -132,9 +132,9 @@ async function findDeclared(
 }
 
 /** The suggested text for the person, by reason. */
-export const WORDS = Object.fromEntries(
-  Object.entries(ALASAN_TIDAK_LAYAK).map(([kode, { kata }]) => [kode, kata]),
-)
+export function suggestRefusalWords(): Record<string, string> {
+  return Object.fromEntries(Object.keys(ALASAN_TIDAK_LAYAK).map((kode) => [kode, getAlasan(kode).kata]))
+}
 
 /** The month since which the person is listed, perhaps under the record that theirs was merged into; null if they are not. */
 async function findListed(act: Act, { individu_id, kode_kabkota }: Perkara): Promise<string | null> {

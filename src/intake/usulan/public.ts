@@ -38,7 +38,7 @@ export {
   type UsulanRequest,
   VILLAGE_REQUESTS,
 } from './requests.ts'
-export { DECIDERS, lookUsulan, WORDS } from './look-usulan.ts'
+export { DECIDERS, lookUsulan, suggestRefusalWords } from './look-usulan.ts'
 
 // Proposals that came from a file
 export {

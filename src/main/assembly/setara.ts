@@ -17,6 +17,7 @@ import { createLog, type Log, logDestination } from '../adapters/log.ts'
 import { loadReference } from './load-reference.ts'
 import { openFittingKeys } from '../adapters/open-kunci.ts'
 import { findOwnVillage, findPurpose } from '../../platform/db/installation/installation-store.ts'
+import { isLoopbackAddress } from '../../platform/db/installation/laptop.ts'
 import { useVillageWording } from '../../platform/lib/words/village-wording.ts'
 import { isSmallRegister, markSmallRegister } from '../../platform/db/embedded/small-register.mjs'
 
@@ -90,8 +91,8 @@ export async function openSetara(config: Config, purpose: Purpose = 'nyata'): Pr
   }
 }
 
-function becomeVillage({ data }: Config): void {
-  useVillageWording()
+function becomeVillage({ data, alamat }: Config): void {
+  useVillageWording({ isLaptop: isLoopbackAddress(alamat) })
   markSmallRegister(data)
 }
 

@@ -37,7 +37,7 @@ import { DEMO_SMS, smsSimulatorRoutes } from '../demo/sms-simulator.tsx'
 import { findSmsNumber, hasSms } from '../settings/carriers.ts'
 import { readOrigin } from '../settings/origin.ts'
 import { lookStatus } from '../status/look-status.ts'
-import { createHealthCheck } from './health.ts'
+import { createHealthCheck, isDataDiskFull } from './health.ts'
 import { messageRoutes } from './message-routes.ts'
 import { metricsRoute } from './metrics.ts'
 import { type KnownOffices, ServiceWatch } from './service-watch.ts'
@@ -85,6 +85,7 @@ export function createSetaraApp(
     findActor: (text, peran) => findActor(setara, text, peran),
     findExpiry: (token) => findExpiry(db, token),
     checkHealth: createHealthCheck(setara),
+    hasFullDisk: () => isDataDiskFull(config),
     isDemo: setara.purpose !== 'nyata',
     isPractice: practice !== null,
     demoDay: () => demo.day()?.hari ?? null,
@@ -98,7 +99,7 @@ export function createSetaraApp(
     ...(setara.purpose !== 'nyata' && { perMinute: 1e6 }),
     proxies: PROXIES[config.proxy],
     routes: [
-      ...(desa ? [villageGate(db)] : []),
+      ...(desa ? [villageGate(setara, desa.kode_desa)] : []),
       ...(setara.purpose === 'nyata' ? [] : [addDemoMark]),
       metricsRoute(setara),
       service.addTo,

@@ -1,6 +1,7 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { inRegency } from '../../../platform/db/citus.ts'
+import { isVillageRegister } from '../../../platform/db/installation/pihak.ts'
 import { insertGuarded } from '../../../platform/audit/ledger.ts'
 import { NASIONAL } from '../../../platform/audit/entry.ts'
 import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
@@ -56,9 +57,17 @@ function waitingSql(
 }
 
 /** The head decides what others have noted, and a verifikator what a head has. */
-function isMineSql({ actor: { petugas_id, peran } }: Act): RawBuilder<unknown> {
+function isMineSql(act: Act): RawBuilder<unknown> {
+  const { petugas_id, peran } = act.actor
   const isAuthor = sql`c.pencatat_id = ${petugas_id} or c.jenis = 'ubahan' and ${hasOpenChangesSql(sql`u.pencatat_id = ${petugas_id}`)}`
-  return sql`not (${isAuthor}) ${peran === 'kepala_opd' ? sql`` : sql`and c.peran_pencatat = 'kepala_opd'`}`
+  return sql`not (${isAuthor}) ${peran === 'kepala_opd' ? sql`` : sql`and ${isByHeadSql(act)}`}`
+}
+
+/** A village's head records a death as a verifikator, and has no head above him. */
+function isByHeadSql(act: Act): RawBuilder<unknown> {
+  if (!isVillageRegister(act)) return sql`c.peran_pencatat = 'kepala_opd'`
+  return sql`c.peran_pencatat in ('kepala_opd', 'verifikator')
+    and c.pencatat_id in (select g.petugas_id from penugasan g where g.peran = 'kepala_opd')`
 }
 
 /**
@@ -161,8 +170,9 @@ export async function insertPutusan(
   notes: readonly Catatan[],
 ): Promise<void> {
   const by = { ...decision, pemutus_id: act.actor.petugas_id, peran_pemutus: act.actor.peran, waktu: act.now }
+  const pihak_luar = isVillageRegister(act) && act.actor.peran === 'verifikator' ? 'dinas' : null
   const rows = notes.map(({ catatan_id, jenis, bundel_id, pencatat_id, peran_pencatat, kode_kabkota }) => {
-    return { catatan_id, jenis, bundel_id, pencatat_id, peran_pencatat, kode_kabkota, ...by }
+    return { catatan_id, jenis, bundel_id, pencatat_id, peran_pencatat, pihak_luar, kode_kabkota, ...by }
   })
   await insertGuarded(act, 'catatan_putusan', rows)
 }

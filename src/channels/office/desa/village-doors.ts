@@ -30,7 +30,8 @@ const DOORS: readonly Door[] = [
   [/^\/kabar(\/|$)/, { operator: [...OPERATOR, ...CLERK] }],
   [/^\/impor\/:impor_id$/, { operator: ADMIN, head: ADMIN }],
   [/^\/(impor|desil|kerja|cadangan)(\/|$)/, { operator: ADMIN }],
-  [/^\/(catatan_bantuan|dokumen)(\/|$)/, { head: HEAD }],
+  [/^\/catatan_bantuan(\/|$)/, { operator: CLERK, head: HEAD }],
+  [/^\/dokumen(\/|$)/, { head: HEAD }],
 ]
 
 /** These need no role, or check the session themselves. */

@@ -365,6 +365,7 @@ export const COLUMNS = {
     impor_id: 'uuid',
     waktu: 'timestamp with time zone',
     kode_kabkota: 'text',
+    pihak_luar: 'text',
   },
   corong_berjalan: {
     periode: 'text',
@@ -939,6 +940,10 @@ export const COLUMNS = {
     tempat: 'text',
     kode_kabkota: 'text',
   },
+  jam_laptop: {
+    single: 'boolean',
+    waktu: 'timestamp with time zone',
+  },
   jawaban_butir: {
     jawaban_id: 'uuid',
     nomor: 'integer',
@@ -1079,6 +1084,7 @@ export const COLUMNS = {
     juru_isyarat: 'text',
     ada_juru_isyarat: 'boolean',
     tanya_dtsen: 'boolean',
+    ralat_jam: 'integer',
   },
   kartu_akses: {
     perkara_id: 'uuid',
