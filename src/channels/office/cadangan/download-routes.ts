@@ -39,7 +39,7 @@ function sendBackup(
     },
     async send({ body, name, recordSent }) {
       reply.raw.once('finish', () => {
-        recordSent().catch((err: unknown) => reply.log.error({ err }, 'cadangan.tidak_tercatat'))
+        recordSent().catch((err: unknown) => reply.log.error({ err }, 'gagal'))
       })
       return sendDownload(reply, { name, type: 'application/octet-stream', body })
     },
