@@ -298,7 +298,7 @@ async function compareNames(
     [
       formatRupiah(nilai ?? signed.at(-1)?.nilai ?? anggaran.nilai),
       ...(rekening ? [`${rekening.bank} ${rekening.nomor}`] : []),
-      ...listKriteriaNotes(anggaran, kriteria ?? null),
+      ...listKriteriaNotes(act, anggaran, kriteria ?? null),
     ].join(', ')
   return rows.map((row): ComparedRow => {
     const { why, person } = row

@@ -315,6 +315,17 @@ test('a regency’s register keeps the decree’s names, and names no mover to t
   for (const text of (await readEverywhere()).slice(0, 4)) assert.doesNotMatch(text, /Dirun|Sutono/)
 })
 
+test('there the camat reads no criterion', async () => {
+  const { rows } = await testDb.owner.query('select sk_id from anggaran_sk where urutan = 1 and sah')
+  for (const nama of ['rina', 'darma'] as const) {
+    const annex = await print(`${PAGE}/sk/${rows[0].sk_id}/lampiran.pdf`, nama)
+    for (const text of [annex, textOf(mainOf((await get(PAGE, nama)).body))]) {
+      assert.match(text, /Tono/)
+      assert.equal(/Kriteria/.test(text), nama === 'rina', text)
+    }
+  }
+})
+
 test('however long a paper is, its signature shares a page with its last row', () => {
   const said = {
     judul: 'Judul',

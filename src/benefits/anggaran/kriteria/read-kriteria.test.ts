@@ -27,6 +27,12 @@ test('a criterion is read as the regulation and villages write it', () => {
 
 test('a cell that denies a criterion, names two, or has only a number names none', () => {
   const cells = ['', '3', 'K7', 'Janda', 'Belum dicatat', 'Tidak miskin', 'Bukan lansia', 'Menerima PKH']
-  for (const cell of [...cells, 'Rentan miskin', 'Lansia, sakit kronis'])
+  for (const cell of [
+    ...cells,
+    'Rentan miskin',
+    'Lansia',
+    'Lansia miskin, tinggal dengan anak',
+    'Lansia, sakit kronis',
+  ])
     assert.equal(readKriteriaCell(cell), undefined, cell)
 })

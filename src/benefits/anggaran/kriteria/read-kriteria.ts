@@ -10,6 +10,7 @@ const PATTERNS: readonly (readonly [KriteriaBlt, RegExp])[] = [
   ['lansia_tunggal', /\blansia\b|lanjut usia/],
   ['perempuan_kepala', /(perempuan|wanita) kepala|kepala keluarga (perempuan|wanita)|\bpekka\b/],
 ]
+const ALONE = /tunggal|sendiri|sebatang/
 const DENIAL = /\b(tidak|tdk|tak|belum|bukan|non|tanpa)\b/
 
 /** The criterion that a list's cell names. Undefined if it names none or several, or denies one. */
@@ -20,7 +21,7 @@ export function readKriteriaCell(cell: string): KriteriaBlt | undefined {
   const [first, second] = PATTERNS.filter(([, pattern]) => pattern.test(words))
   if (second) return undefined
   if (first?.[0] === 'tanpa_pkh') return first[0]
-  if (DENIAL.test(words)) return undefined
+  if (DENIAL.test(words) || (first?.[0] === 'lansia_tunggal' && !ALONE.test(words))) return undefined
   // the regulation's other criteria speak of poverty too, so poverty counts only alone
   return first?.[0] ?? readPoverty(words)
 }

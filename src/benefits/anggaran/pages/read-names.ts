@@ -78,7 +78,7 @@ export async function readNames(
     .flatMap((one) => people.get(one.individu_id) ?? [])
     .filter((one) => one.status_hidup === 'hidup')
   const doubts = await findDoubts(act, state, living, { ...(await compareShown(act, state, shown)), keys })
-  return rows.map((row) => describeRow(state, row, { payees, people, doubts, replaced }))
+  return rows.map((row) => describeRow(act, state, row, { payees, people, doubts, replaced }))
 }
 
 /** Whether a signed name's telephone is compared with the whole list. That reads every family on it. */
@@ -121,6 +121,7 @@ export async function recordShown(
 }
 
 function describeRow(
+  act: Act,
   { anggaran, signed, frozen }: State,
   row: Nama,
   { payees, people, doubts, replaced }: Known,
@@ -138,7 +139,7 @@ function describeRow(
     formatRounds(anggaran, row),
     old && old.individu_id !== row.individu_id ? say('anggaran.menggantikan', { nama: nameOf(old) }) : [],
     payee?.rekening ? `${payee.rekening.bank} ${payee.rekening.nomor}` : [],
-    payee && row.berjalan ? listKriteriaNotes(anggaran, payee.kriteria) : [],
+    payee && row.berjalan ? listKriteriaNotes(act, anggaran, payee.kriteria) : [],
   ]
   const status = [
     person?.status_hidup === 'meninggal' ? say('anggaran.ragu.meninggal') : [],

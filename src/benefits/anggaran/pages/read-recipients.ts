@@ -59,7 +59,7 @@ export async function readRecipients(
     const held = places.map((round) => round.get(individu_id)?.[0])
     const rekening = signed.findLast((one) => one.payee?.rekening)?.payee?.rekening ?? payee?.rekening ?? null
     const terms = signed.length > 0 ? describeTerms(state, held) : { status: [], notes: [] }
-    const kriteria = payee && signed.length > 0 ? listKriteriaNotes(anggaran, payee.kriteria) : []
+    const kriteria = payee && signed.length > 0 ? listKriteriaNotes(act, anggaran, payee.kriteria) : []
     return {
       individu_id,
       nama,

@@ -18,7 +18,7 @@ import { formatRupiah } from '../../pembayaran/public.ts'
 import { formatRounds, sayUnnamed } from '../say-anggaran.ts'
 import { draftDecree } from './draft-decree.ts'
 import { type Annex, changeOf, type Entry } from './read-annex.ts'
-import { hasKriteria, sayKriteriaBlt } from '../kriteria/say-kriteria.ts'
+import { sayKriteriaBlt } from '../kriteria/say-kriteria.ts'
 import { formatNikAndCard } from '../say-payable.ts'
 
 const TEMPLATE = readFileSync(new URL('keputusan.typ', import.meta.url), 'utf8')
@@ -42,7 +42,7 @@ const BLT_COLUMNS = [
 
 /** The annex as a PDF. `hasDecree`: the decree's text comes first, with dots for its blanks. */
 export function printAnnex(annex: Annex, wilayah: WilayahList, hasDecree: boolean): Content {
-  const columns = hasKriteria(annex.anggaran) ? BLT_COLUMNS : COLUMNS
+  const columns = annex.showsKriteria ? BLT_COLUMNS : COLUMNS
   return {
     tables: [{ name: 'Lampiran', columns, rows: showIn('id', () => listRows(annex, wilayah)) }],
     print: { template: TEMPLATE, data: () => describePages(annex, hasDecree) },
@@ -64,7 +64,7 @@ function listRows(annex: Annex, wilayah: WilayahList): Row[] {
         payee ? formatNikAndCard(payee, annex.cards.get(nama.individu_id)) : '',
         payee ? [payee.fakta.alamat ?? [], wilayah.nama(payee.fakta.kode_desa)].flat().join(', ') : '',
         nama.berjalan ? formatAmount(annex, nama) : '',
-        ...(hasKriteria(anggaran) ? [kriteria] : []),
+        ...(annex.showsKriteria ? [kriteria] : []),
         formatRemark(annex, { nama, old }),
       ]
       const named = [nama, old ?? []].flat().filter(({ nama_id }) => payees.has(nama_id))
@@ -122,7 +122,7 @@ function describePages(annex: Annex, hasDecree: boolean): object {
     daftar: decree.amends ? 'Daftar perubahan penerima' : 'Daftar penerima',
     jumlah: `Lampiran ini memuat ${spellCount(entries.length)} penerima${worth}.`,
     catatan: anggaran.kode_desa
-      ? hasKriteria(anggaran)
+      ? annex.showsKriteria
         ? 'Kriterianya bersifat pribadi, jadi lampiran ini tidak untuk ditempel.'
         : ''
       : 'Orang yang dilindungi, bila ada, tidak disebut dan tidak dihitung di sini.',

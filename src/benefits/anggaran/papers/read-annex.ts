@@ -13,6 +13,7 @@ import {
 import { openPayees, type Payee } from '../../../core/kepesertaan/open-payees.ts'
 import { getState, isServing, type State } from '../own-anggaran.ts'
 import { findNoKkBulk } from '../../../core/penduduk/keluarga/keluarga-store.ts'
+import { mayReadKriteria } from '../kriteria/say-kriteria.ts'
 
 /** What the papers of one decree may say. They all count `entries`, never `sk.names`. */
 export interface Annex {
@@ -27,6 +28,7 @@ export interface Annex {
   payees: ReadonlyMap<string, Payee>
   /** Today's family cards, by person. */
   cards: ReadonlyMap<string, string>
+  showsKriteria: boolean
 }
 
 /** A printed row, and the line that it changes. */
@@ -58,7 +60,17 @@ export async function readAnnex(
     act,
     sk.names.flatMap((one) => (payees.has(one.nama_id) ? one.individu_id : [])),
   )
-  return { anggaran, issuer, sk, earlier, entries, total, payees, cards }
+  return {
+    anggaran,
+    issuer,
+    sk,
+    earlier,
+    entries,
+    total,
+    payees,
+    cards,
+    showsKriteria: mayReadKriteria(act, anggaran),
+  }
 }
 
 /** By `nama_id`, the line that a row changes, from the first round in which it does. */
