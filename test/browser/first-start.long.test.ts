@@ -154,6 +154,14 @@ test('in another folder a command finds that register, and makes no second one a
   assert.deepEqual(readdirSync(other), [])
 })
 
+test('a demo or an unused register in a third folder gets no recovery key', async () => {
+  const third = join(user, 'contoh')
+  mkdirSync(join(third, '.setara', 'kunci'), { recursive: true })
+  writeFileSync(join(third, '.setara', 'kunci', 'induk'), '')
+  const screen = await type(third, 'cadangkan').answer()
+  assert.ok(screen.startsWith(`Register Anda ada di ${register}, sedangkan`), screen)
+})
+
 test('a download is signed, logged and unreadable', async () => {
   const rows = await importFamilies(4)
   writeSettings(register, { SETARA_CADANGAN_JAUH: 'kantor:data', SETARA_CADANGAN_KUNCI_JAUH: 'rumah:kunci' })

@@ -45,8 +45,8 @@ const PAPER_KEY: SetupQuestion = {
 const RESTORE_TITLE = 'Pulihkan dari cadangan'
 const PATIENCE = 'Ini perlu sekitar satu menit. Biarkan halaman ini dan terminalnya terbuka.'
 
-/** `lost`: a sentence about a register that this user had. */
-export function SetupChoicePage({ canRestore, lost }: { canRestore: boolean; lost?: string }): VNode {
+/** `notice` tells of a register that this user has or had elsewhere. */
+export function SetupChoicePage({ canRestore, notice }: { canRestore: boolean; notice: string }): VNode {
   const forms = SETUP_FORMS.map(({ name, title, about }) => ({
     href: `${FIRST_START}/${name}`,
     title,
@@ -59,7 +59,7 @@ export function SetupChoicePage({ canRestore, lost }: { canRestore: boolean; los
   }
   return (
     <SetupFrame title="Memasang register">
-      {lost && <InsetText>{lost}</InsetText>}
+      {notice && <InsetText>{notice}</InsetText>}
       <p class="govuk-body">Register ini untuk orang sungguhan.</p>
       {[...forms, ...(canRestore ? [restore] : [])].map(({ href, title, about }) => (
         <>

@@ -12,6 +12,7 @@ import { Problem } from '../../platform/lib/problem.ts'
 import { renderPage } from '../../platform/web/page.tsx'
 import type { Setara } from '../assembly/setara.ts'
 import type { Config } from '../settings/config.ts'
+import { formatOwnRegister } from '../settings/remembered-register.mjs'
 import { makeFirstBackup, requireLastGroup } from './first-backup.ts'
 import {
   FIRST_START,
@@ -102,7 +103,9 @@ export async function openFirstStart(setara: Setara, app: FastifyInstance): Prom
   addSetupRoutes(app, {
     config: setara.config,
     gate,
-    choice: <SetupChoicePage canRestore={false} />,
+    choice: (
+      <SetupChoicePage canRestore={false} notice={formatOwnRegister(setara.config.data, process.env)} />
+    ),
     async withRegister(install) {
       const result = await install(setara)
       return { ...result, notes: [RESTART, ...result.notes] }

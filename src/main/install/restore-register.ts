@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { SETTINGS_FILE } from '../../platform/cadangan/keterangan.ts'
 import { rcloneConfigIn } from '../../platform/cadangan/rclone.ts'
-import { type Jenis, recordOutcome } from '../../platform/cadangan/record-outcome.ts'
+import { recordOutcome } from '../../platform/cadangan/record-outcome.ts'
 import { publicHalf, readRecoveryKey } from '../../platform/cadangan/recovery-key.ts'
 import { openPair, restoreCadangan } from '../../platform/cadangan/restore-cadangan.ts'
 import { writeRecipient } from '../../platform/cadangan/run-cadangan.ts'
@@ -36,24 +36,21 @@ export async function restoreSingleFile(
 ): Promise<Restored> {
   using dir = mkdtempDisposableSync(join(tmpdir(), 'setara-cadangan-'))
   const { data, kunci, rclone } = await unpackSingleFile(path, identity, dir.path)
-  // a backup is older than the record of its own download
-  const restored = await restorePair(config, [data, kunci], identity, ['diunduh'])
-  if (existsSync(rclone) && !existsSync(rcloneConfigIn(config.data)))
-    copyFileSync(rclone, rcloneConfigIn(config.data))
-  return restored
+  return restorePair(config, [data, kunci], identity, { rclone })
 }
 
-/** Fills an empty installation. `known`: what else has happened to this backup. Throws LaunchProblem. */
+/** Fills an empty installation. `download`: the rest of the single file that the pair came in. Throws LaunchProblem. */
 export async function restorePair(
   config: Config,
   files: readonly [string, string],
   identity: KeyObject,
-  known: readonly Jenis[] = [],
+  download?: { rclone: string },
 ): Promise<Restored> {
   const pair = await openPair(files, identity)
   const { per, jumlah, basis_data } = pair.data.about
   const moment = formatPukul('id', new Date(per))
   console.log(`Memulihkan keadaan ${moment} ...`)
+  let alamat: string | undefined
   const server = await openServer(config)
   try {
     if (server.database !== basis_data)
@@ -67,16 +64,20 @@ export async function restorePair(
       adminUrl: server.adminUrl,
       migrations: readOwnMigrations(),
     })
+    // at once, because nothing can be restored over a register whose first opening was interrupted
+    writeRecipient(config.data, publicHalf(identity))
+    alamat = adoptSettings(config.data, config.database_url, await readText(pair.kunci, SETTINGS_FILE))
+    if (download && existsSync(download.rclone) && !existsSync(rcloneConfigIn(config.data)))
+      copyFileSync(download.rclone, rcloneConfigIn(config.data))
     // opens it as the site does: newer migrations are applied, and the keys must fit
     const setara = await openSetara(config)
     await setara.close()
-    for (const jenis of [...known, 'dipulihkan'] as const)
-      await recordOutcome(urls.setara_migrasi, { jenis, per })
-    writeRecipient(config.data, publicHalf(identity))
+    // a backup is older than the record of its own download
+    if (download) await recordOutcome(urls.setara_migrasi, { jenis: 'diunduh', per })
+    await recordOutcome(urls.setara_migrasi, { jenis: 'dipulihkan', per })
   } finally {
     await server.close()
   }
-  const alamat = adoptSettings(config.data, config.database_url, await readText(pair.kunci, SETTINGS_FILE))
   const count = (table: string): string => formatAngka('id', jumlah[table] ?? 0)
   const summary = `Pulih: ${count('individu')} orang, ${count('perkara')} kasus, ${count('petugas')} petugas. Semua tabel sama jumlahnya dengan cadangan.`
   return { summary, moment, alamat, hasLog: (jumlah['log_checkpoint'] ?? 0) > 0 }

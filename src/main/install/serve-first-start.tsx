@@ -9,7 +9,7 @@ import { tellReady } from '../commands/operate/start-messages.ts'
 import { writeCommand } from '../commands/write-command.ts'
 import { listen } from '../server/server.ts'
 import { type Config, readConfig } from '../settings/config.ts'
-import { formatLostRegister, holdsRegister, isRegisterNamed } from '../settings/remembered-register.mjs'
+import { formatOwnRegister, holdsRegister, isRegisterNamed } from '../settings/remembered-register.mjs'
 import { readSettings } from '../settings/settings-file.ts'
 import { addRestoreRoutes } from './first-restore.tsx'
 import { addSetupRoutes, FirstStartGate, sendSetupPage } from './first-start.tsx'
@@ -59,7 +59,7 @@ function addFirstStartRoutes(app: FastifyInstance, config: Config, gate: FirstSt
   addSetupRoutes(app, {
     config,
     gate,
-    choice: <SetupChoicePage canRestore lost={formatLostRegister(process.env)} />,
+    choice: <SetupChoicePage canRestore notice={formatOwnRegister(config.data, process.env)} />,
     async withRegister(install) {
       const setara = await openSetara(config)
       return install(setara).finally(() => setara.close())

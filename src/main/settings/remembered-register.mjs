@@ -49,13 +49,18 @@ export function userDataFolder(env) {
 }
 
 /**
- * What somebody must know before she makes a new register; '' if she has lost none.
+ * What somebody must know before she makes a register or a recovery key in `home`; '' if she had no other register.
+ * @param {string} home
  * @param {Env} env
  */
-export function formatLostRegister(env) {
-  const home = readRemembered(env)
-  if (!home || holdsRegister(home) || isRegisterNamed(env)) return ''
-  return `Register yang dahulu ada di ${home} tidak ditemukan. Bila foldernya dipindah, jalankan Setara dari tempatnya yang baru. Bila hilang, pulihkan dari cadangan.`
+export function formatOwnRegister(home, env) {
+  const own = readRemembered(env)
+  if (!own || isRegisterNamed(env)) return ''
+  if (!holdsRegister(own))
+    return `Register yang dahulu ada di ${own} tidak ditemukan. Bila foldernya dipindah, jalankan Setara dari tempatnya yang baru. Bila hilang, pulihkan dari cadangan.`
+  return own === home
+    ? ''
+    : `Register Anda ada di ${own}, sedangkan ${home} berisi register lain. Untuk memakai milik Anda, jalankan Setara dari folder lain.`
 }
 
 /**

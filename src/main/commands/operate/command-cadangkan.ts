@@ -14,6 +14,7 @@ import { openTerminal } from '../../adapters/terminal.ts'
 import { copyCadangan } from '../../../platform/cadangan/copy-cadangan.ts'
 import { isLocalDestination } from '../../../platform/cadangan/rclone.ts'
 import { refuseTrashingDestination } from '../../../platform/cadangan/refuse-trash.ts'
+import { formatOwnRegister } from '../../settings/remembered-register.mjs'
 import { formatSettings, writeSettings } from '../../settings/settings-file.ts'
 import { showRecoveryKey } from '../../install/first-backup.ts'
 
@@ -23,6 +24,12 @@ export async function run({ config, options, switches }: CommandInput): Promise<
     throw new LaunchProblem(
       `Di ${config.data} belum ada register yang bisa dicadangkan.`,
       'Periksa SETARA_DATA. Untuk memasang atau memulihkan register: npm run setara -- server --pekerja',
+    )
+  const notice = hasRecipient(config.data) ? '' : formatOwnRegister(config.data, process.env)
+  if (notice && !switches.has('kunci-baru'))
+    throw new LaunchProblem(
+      notice,
+      'Tidak ada yang dicadangkan. Untuk register di folder ini, tambahkan --kunci-baru.',
     )
   const named = readNamedDestinations(config, options)
   // a kept one goes on, since a register without copies is worse off

@@ -34,7 +34,7 @@ import { writeCommand } from '../write-command.ts'
 import { formatVillageName } from '../../../core/export/letterhead.ts'
 import { askVillageNames, installVillage } from '../../install/install-village.ts'
 import { createPlaceReader } from '../../install/read-place.ts'
-import { formatLostRegister, holdsRegister } from '../../settings/remembered-register.mjs'
+import { formatOwnRegister } from '../../settings/remembered-register.mjs'
 import { readOrigin } from '../../settings/origin.ts'
 
 /** Enough for a regency of a million people, with its backups. */
@@ -51,8 +51,8 @@ export async function run({ config, options }: CommandInput): Promise<void> {
   let setara: Setara | null = null
   try {
     console.log('Memasang register untuk orang sungguhan. Enter menerima isi dalam kurung.\n')
-    const lost = holdsRegister(config.data) ? '' : formatLostRegister(process.env)
-    if (lost) console.log(`${lost} Ctrl+C membatalkan pemasangan ini.\n`)
+    const notice = formatOwnRegister(config.data, process.env)
+    if (notice) console.log(`${notice} Ctrl+C membatalkan pemasangan ini.\n`)
     await checkMachine(config.data, terminal)
     setara = await openSetara(config)
     if (setara.purpose !== 'nyata')
