@@ -7,6 +7,7 @@ import { loadWilayah } from '../../src/core/wilayah/wilayah.ts'
 import { findImporFile } from '../../src/intake/impor/store/replace-file.ts'
 import { getImpor } from '../../src/intake/impor/store/impor-store.ts'
 import { readChunks } from '../../src/platform/lib/formats/csv/csv-file.ts'
+import { eraseIndividu } from '../../src/records/individu/public.ts'
 import { fillForm } from '../support/acts/forms.ts'
 import { confirmChanges, noteChanges } from '../support/aid/catatan-bantuan.ts'
 import { meeting } from '../support/cases.ts'
@@ -136,6 +137,8 @@ test('the letter states a decile that the head has approved, and otherwise the p
   assert.ok([karto, wife, child].every(({ nik }) => letter.includes(nik)))
   assert.match(await readFamily(unranked), /desil keluarga ini belum diketahui/)
   assert.equal((await letterOf(unranked)).statusCode, 409)
+  await sendDeciles([[karto, 7]], 'Belum disetujui')
+  assert.match(readText((await letterOf(karto)).rawPayload).join(' '), /DTSEN triwulan 4/)
 })
 
 test('a decile puts a family in DTSEN on its page, in lists and for proposals, unless it is of another ranking', async () => {
@@ -245,18 +248,18 @@ test('only an approved later list of the same kind shows what came of a request'
   )
 })
 
-test('a row that asks for secrecy stays neither in the register nor in the file, and nobody asks whether she has left', async () => {
+test('a row that asks for secrecy stays neither in the register nor in the file, and hides nobody’s absence', async () => {
   const fresh = invented
     .slice(27, 33)
     .map((row, n) => (n === 2 ? { ...row, tanggallahir: '2020-01-01' } : row))
   const [, hiding = karto, minor = karto] = fresh
-  const rows = [...residents, ...fresh].map((row) => {
+  const rows = [...residents.slice(0, -1), ...fresh].map((row) => {
     const isSecret = row === hiding || row === wife
     return { ...row, alamat: isSecret ? 'Rumah Aman Melati' : '', rahasia: isSecret ? 'ya' : '' }
   })
   const { text, preview, impor_id } = await sendList('register', rows, 'OpenSID')
   assert.match(preview, /meminta dirahasiakan, jadi tidak disimpan/)
-  assert.match(text, /Baris 3, 30, 31 tidak disimpan.*171.*SAPA 129/)
+  assert.match(text, /Baris 3, 29, 30 tidak disimpan.*171.*SAPA 129/)
   const stored = await desk.stored(DESA.slice(0, 4))
   assert.equal(stored.length, residents.length + fresh.length - 2)
   const kept = await act(regency, 'sistem', async (own) => {
@@ -266,7 +269,11 @@ test('a row that asks for secrecy stays neither in the register nor in the file,
   assert.ok(kept.includes(karto.nik))
   for (const all of [kept, JSON.stringify(stored)])
     assert.doesNotMatch(all, new RegExp(`Rumah Aman|${hiding.nik}|${minor.nik}`, 'i'))
-  assert.equal((await testDb.owner.query(`select from impor_beda where hal = 'absen'`)).rowCount, 0)
+  const absent = await testDb.owner.query(`select individu_id from impor_beda where hal = 'absen'`)
+  assert.deepEqual(
+    new Set(absent.rows.map((row) => row.individu_id)),
+    new Set([await idOf(wife), await idOf(at(26))]),
+  )
 })
 
 test('in a workbook whose cards stand only in each family’s first row, nobody falls to another family', async () => {
@@ -303,6 +310,29 @@ test('a list of deciles with only a secret row changes nothing, and says why', a
   )
   assert.match(text, /Baris 2 tidak disimpan.*SAPA 129/)
   assert.match(await readFamily(unranked), /desil keluarga ini belum diketahui/)
+})
+
+test('who is born after the list, or has only asked for BPJS, can be proposed; a decile stops no erasure', async () => {
+  await turnTo('2027-03-20')
+  const baby = {
+    ...at(5),
+    nik: `${at(5).nik.slice(0, -3)}999`,
+    nama: 'Bayi Baru',
+    tanggallahir: '2027-03-15',
+  }
+  await sendList('register', [neighbour, at(4), at(5), baby], 'OpenSID')
+  assert.match(await readFamily(neighbour), /3 dari 4 orang/)
+  await requestBpjs(at(7), false)
+  for (const one of [baby, at(7)]) {
+    const { body } = await ask(
+      'rina',
+      'GET',
+      `/petugas/individu/proposeKeluarga?individu_id=${await idOf(one)}`,
+    )
+    assert.match(body, new RegExp(`name="anggota_usul"[^>]*value="${await idOf(one)}"`), one.nama)
+  }
+  const individu_id = await idOf(at(5))
+  assert.ok((await act(regency, 'sistem', (own) => eraseIndividu(own, individu_id))).kunci > 0)
 })
 
 test('a regency has neither the requests nor their files', async () => {

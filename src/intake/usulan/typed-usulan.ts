@@ -11,6 +11,7 @@ import { DESIL_REQUEST } from './requests.ts'
 import { isVillageRegister } from '../../platform/db/installation/pihak.ts'
 import type { Section } from '../../core/perkara/look.ts'
 import { UNTYPED_SHEET } from './record-typing.ts'
+import { isDtsenRanking } from '../../core/penduduk/listed-since.ts'
 
 interface TypedUsulan {
   perkara_id: string
@@ -45,7 +46,8 @@ export async function describeTypedUsulan(
   )
   return new Map(
     rows.map((row) => {
-      const ranks = deciles.get(row.keluarga_id ?? '')?.filter(({ isOpen }) => !isOpen) ?? []
+      const ranks =
+        deciles.get(row.keluarga_id ?? '')?.filter((one) => !one.isOpen && isDtsenRanking(one)) ?? []
       const later = [
         ...(row.program === DESIL_REQUEST ? [] : formatLaterAid(row, receives, lists)),
         ...(row.program === DESIL_REQUEST || row.program === null ? formatLaterRank(row, ranks) : []),

@@ -15,6 +15,7 @@ import { startOfDate } from '../../../core/periode/wib.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
 import { NO_SOURCE } from '../../../intake/impor/public.ts'
 import { type Family, findRank, getFamily, tellSource } from '../../../records/individu/public.ts'
+import { findDeciles } from '../../../core/penduduk/ubahan/uploads.ts'
 
 const TEMPLATE = readFileSync(new URL('desil-letter.typ', import.meta.url), 'utf8')
 
@@ -57,9 +58,10 @@ async function listLetterFacts(
   act: Act,
   { keluarga_id, kode_kabkota, members }: Family,
 ): Promise<string[][]> {
-  const { rank, counted } = await findRank(act, keluarga_id, kode_kabkota)
-  const [first] = members
-  if (counted) throw new Problem('desa.desil_menunggu')
+  if ((await findRank(act, keluarga_id, kode_kabkota)).counted) throw new Problem('desa.desil_menunggu')
+  // a list that waits may repeat the decile, but the letter quotes the approved one
+  const ranks = await findDeciles(act, kode_kabkota, [{ keluarga_id }])
+  const [rank, first] = [ranks.get(keluarga_id)?.find(({ isOpen }) => !isOpen), members[0]]
   if (!rank?.desil || !first) throw new Problem('desa.tanpa_desil')
   const no_kk = (await findNoKkBulk(act, [first.individu_id])).get(first.individu_id)
   return [

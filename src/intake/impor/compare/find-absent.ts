@@ -53,8 +53,7 @@ export async function findAbsences(run: ImporRun, impor: Impor, source: FileSour
   if (others.length === 0 && !isWhole) return none
   const residents = await run.act((act) => findResidents(act, impor, others, isWhole))
   if (residents.length === 0) return none
-  // whoever asked for secrecy is not missing
-  const mayLack = !impor.baris_rahasia && (isWhole || !hasRowsLeftOut(account))
+  const mayLack = isWhole || !hasRowsLeftOut(account)
   if (mayLack && residents.some((one) => !one.isListed && !one.isAsked)) {
     const unstored = await findUnstored(run, impor, source)
     for (const one of residents) one.isListed ||= unstored.has(one.individu_id)

@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
+import { isVillageRegister } from '../../../platform/db/installation/pihak.ts'
 import { openSubjectKeys } from '../../../platform/keys/keys-store.ts'
 import { findKeluarga } from '../keluarga/enter-keluarga.ts'
 import type { Person } from '../open-person.ts'
@@ -28,7 +29,8 @@ export async function findLosses(act: Act, person: Person, request_id?: string):
     select perkara_id from perkara where ${isAmong('individu_id', person.records)} and kode_kabkota = ${person.kode_kabkota}
       and tenggat is not null`.execute(act.tx)
   return {
-    isListed: person.terdaftar_sejak !== null && person.status_hidup !== 'pindah',
+    // a village's own register only quotes DTSEN, so its erasure ends no listing
+    isListed: !isVillageRegister(act) && person.terdaftar_sejak !== null && person.status_hidup !== 'pindah',
     programs: await findPrograms(act, person),
     hasCase: open.some(({ perkara_id }) => perkara_id !== request_id),
   }
