@@ -269,7 +269,7 @@ test('npm start answers with its first page before any of its months is played, 
   )
   const failing = await serve(['start'], more, /berjalan di (http:\S+\d)/)
   const ended = once(failing.child, 'close')
-  assert.match(await readText(failing.child.stderr), /kesalahan program[^]*startWorker/)
+  assert.match(await readText(failing.child.stderr), /kesalahan program[^]*forgetFuture/)
   assert.equal((await ended)[0], 1)
   await dropDatabase(server, database)
   await server.close()

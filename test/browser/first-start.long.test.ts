@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { after, test } from 'node:test'
+import { after, afterEach, beforeEach, test } from 'node:test'
 import type pg from 'pg'
 import { openSetara } from '../../src/main/assembly/setara.ts'
 import { readConfig } from '../../src/main/settings/config.ts'
@@ -23,21 +23,28 @@ import { Clerk } from './clerk.ts'
 const user = freshHome()
 const [first, other] = [join(user, 'kerja'), join(user, 'lain')]
 for (const folder of [first, other]) mkdirSync(folder)
-let register = join(first, '.setara')
+const register = join(user, '.local', 'share', 'setara')
 const port = await findPort()
 const env = { PATH: process.env.PATH, HOME: user, SETARA_PORT: String(port), SETARA_LOG: 'silent' }
 const browser = await openChromium()
 const sri = await Clerk.sitDown(browser, `http://localhost:${port}`)
 // a page answers only once the database has been made
-sri.page.setDefaultTimeout(0)
+sri.page.setDefaultTimeout(300_000)
 let server = type(first, 'server', '--pekerja')
 let paper = ''
 let file: Buffer = Buffer.alloc(0)
 after(async () => {
   await browser.close()
   await server.stop()
-  for (const folder of [register, join(other, '.setara'), user]) await remove(folder)
+  for (const folder of [register, user]) await remove(folder)
 })
+
+// a step after a failed one would wait for a site that never comes
+let hasFailed = false
+afterEach((t) => {
+  hasFailed ||= 'passed' in t && !t.passed
+})
+beforeEach(() => assert.ok(!hasFailed, 'an earlier step has failed'))
 
 function type(cwd: string, ...argv: string[]) {
   const child = spawn(process.execPath, [join(root, 'bin', 'setara.mjs'), ...argv], { cwd, env })
@@ -108,7 +115,7 @@ test('without a register there is nothing to back up, and the server only asks',
   await sri.sees('Memasang register', 'Pulihkan dari cadangan')
   assert.doesNotMatch(await sri.read(), /tidak ditemukan/)
   await assertFit(sri.page, 'the first start')
-  assert.deepEqual([readdirSync(first), readdirSync(other)], [[], []])
+  assert.ok(!existsSync(register))
 })
 
 test('a village answers the questions of pasang, writes its key down, and gets two links', async () => {
@@ -130,7 +137,7 @@ test('a village answers the questions of pasang, writes its key down, and gets t
   await sri.enter({ kelompok: 'salah' })
   await pressButton()
   await sri.sees('Belum sama', paper)
-  assert.deepEqual(readdirSync(first), [])
+  assert.ok(!existsSync(register))
   await sri.enter({ kelompok: paper.split(' ').at(-1)?.toLowerCase() ?? '' })
   await pressButton()
   await sri.sees(
@@ -204,7 +211,7 @@ test('after the folder is lost, nothing is made until the code, the paper and th
   ] as const) {
     await send(typed, content)
     await sri.sees(refusal)
-    assert.deepEqual(readdirSync(other), [])
+    assert.ok(!existsSync(register))
   }
   await send({}, file)
   await sri.sees('Pulih: 12 orang')
@@ -214,15 +221,17 @@ test('the restored register serves at once, with its officers, its destinations 
   await server.until(/orang sungguhan/)
   assert.match(await readHome(), /12 orang[^]*diunduh atau disalin memuat keadaan/)
   assert.doesNotMatch(await readHome(), /tidak terlihat di|hapus semua berkas/)
-  const restored = join(other, '.setara')
-  assert.equal(readSettings({ SETARA_DATA: restored }).SETARA_CADANGAN_JAUH, 'kantor:data')
-  assert.match(readFileSync(join(restored, 'rclone.conf'), 'utf8'), /kantor/)
+  assert.equal(readSettings({ SETARA_DATA: register }).SETARA_CADANGAN_JAUH, 'kantor:data')
+  assert.match(readFileSync(join(register, 'rclone.conf'), 'utf8'), /kantor/)
   writeFileSync(join(user, 'unduhan.setara'), await sri.download('Unduh cadangan'))
-  const again = await type(other, 'pulihkan', join(user, 'unduhan.setara')).answer(`${paper}\n`)
-  assert.match(again, /Di sini sudah ada register/)
-  assert.ok((await type(first, 'status').answer()).includes(restored))
-  assert.ok(!existsSync(register))
-  register = restored
+  assert.deepEqual([readdirSync(first), readdirSync(other)], [[], []])
+})
+
+test('the command restores the same file, and its register is remembered only once it has served', async () => {
+  const screen = await type(other, 'pulihkan', join(user, 'unduhan.setara')).answer(`${paper}\n`)
+  assert.match(screen, /Pulih: 12 orang/)
+  assert.ok((await type(first, 'status').answer()).includes(register))
+  await remove(join(other, '.setara'))
 })
 
 test('the home page asks for a download when work is a week old, and not for a week without work', async () => {

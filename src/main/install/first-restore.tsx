@@ -66,7 +66,10 @@ async function restore(config: Config, path: string, identity: KeyObject): Promi
   await makeFirstBackup(setara).finally(() => setara.close())
   return {
     title: 'Register sudah pulih',
-    notes: [summary, `Isinya keadaan ${moment}. Masuklah seperti dahulu.`],
+    notes: [
+      summary,
+      `Isinya keadaan ${moment}, juga orang yang sudah pindah atau meninggal. Masuklah seperti dahulu.`,
+    ],
     invitations: [],
     steps: [
       'Ulangi pekerjaan sesudah waktu itu. Dahulukan penyaluran BLT, nama yang tidak boleh dicetak, dan penghapusan data.',

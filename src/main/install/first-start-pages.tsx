@@ -221,6 +221,7 @@ function SetupFrame(props: {
       </head>
       <body class="govuk-template__body">
         <main class="govuk-width-container govuk-main-wrapper badan" id="isi">
+          <p class="govuk-body-l">Setara</p>
           {refusal && (
             <ErrorSummary
               title={refusal.problem.message}

@@ -68,7 +68,10 @@ export class FirstStartGate {
     takeOrRefuse(this.#limit, 'pasang')
     const read = readCode(typed)
     if (read === null || !timingSafeEqual(Buffer.from(read), Buffer.from(this.code)))
-      throw new LaunchProblem('Kode itu salah.', 'Salin dari terminal, atau dari journalctl -u setara.')
+      throw new LaunchProblem(
+        'Kode itu salah.',
+        'Salin dari terminal. Di server sewaan, kodenya ada di journalctl -u setara.',
+      )
   }
 
   /** A button that is pressed twice gets the first press's result. After a failure it may be tried again. */

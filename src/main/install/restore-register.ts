@@ -36,7 +36,7 @@ export async function restoreSingleFile(
 ): Promise<Restored> {
   using dir = mkdtempDisposableSync(join(tmpdir(), 'setara-cadangan-'))
   const { data, kunci, rclone } = await unpackSingleFile(path, identity, dir.path)
-  return restorePair(config, [data, kunci], identity, { rclone })
+  return await restorePair(config, [data, kunci], identity, { rclone })
 }
 
 /** Fills an empty installation. `download`: the rest of the single file that the pair came in. Throws LaunchProblem. */

@@ -21,6 +21,7 @@ export function holdsRegister(home) {
 
 /**
  * The remembered folder, if this command is to use it: the settings name no register, and `.setara` here holds none.
+ * Without one, the first start gets the user's own folder, because a clerk's terminal may stand in Downloads.
  * @param {readonly string[]} argv
  * @param {Env} env
  * @returns {string | undefined}
@@ -28,7 +29,8 @@ export function holdsRegister(home) {
 export function chooseRemembered(argv, env) {
   if (!ON_OWN_REGISTER.test(argv.join(' ')) || isRegisterNamed(env) || holdsRegister('.setara'))
     return undefined
-  return [readRemembered(env), userDataFolder(env)].find((home) => home && holdsRegister(home))
+  const found = [readRemembered(env), userDataFolder(env)].find((home) => home && holdsRegister(home))
+  return found ?? (argv[0] === 'server' && !existsSync('.setara') ? userDataFolder(env) : undefined)
 }
 
 /**
@@ -41,7 +43,7 @@ export function isRegisterNamed(env) {
 }
 
 /**
- * Where a register is made if the current folder is read-only.
+ * Where the first start makes a register, and other commands do if the current folder is read-only.
  * @param {Env} env
  */
 export function userDataFolder(env) {
@@ -57,7 +59,7 @@ export function formatOwnRegister(home, env) {
   const own = readRemembered(env)
   if (!own || isRegisterNamed(env)) return ''
   if (!holdsRegister(own))
-    return `Register yang dahulu ada di ${own} tidak ditemukan. Bila foldernya dipindah, jalankan Setara dari tempatnya yang baru. Bila hilang, pulihkan dari cadangan.`
+    return `Register yang dahulu ada di ${own} tidak ditemukan. Bila foldernya dipindah, kembalikan ke sana. Bila hilang, pulihkan dari cadangan.`
   return own === home
     ? ''
     : `Register Anda ada di ${own}, sedangkan ${home} berisi register lain. Untuk memakai milik Anda, jalankan Setara dari folder lain.`

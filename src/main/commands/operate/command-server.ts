@@ -57,12 +57,18 @@ async function serve(
       else process.send?.('melayani')
       if (!code && setara.purpose === 'nyata') rememberRegister(config.data, process.env)
       if (code) await openInBrowser(address + FIRST_START)
-      else if (setara.kode_desa && !freePort) await openInBrowser(`${readOrigin(config).origin}/petugas`)
+      else if (setara.kode_desa && !freePort) await openOffice(config)
       await serveUntilStopped(setara, app, worker, sms)
     })
   } finally {
     await setara.close()
   }
+}
+
+async function openOffice(config: Config): Promise<void> {
+  const address = `${readOrigin(config).origin}/petugas`
+  console.log(formatText(config.bahasa, 'terminal.server.petugas', { address }))
+  await openInBrowser(address)
 }
 
 async function tellStart(setara: Setara, address: string): Promise<void> {
