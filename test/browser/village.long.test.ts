@@ -236,6 +236,21 @@ test('a laptop offers no cards, and its letters send nobody to a site', async ()
   assert.doesNotMatch(letters, /localhost|Tiket|PIN|situs|Menurut pemeriksaan/)
 })
 
+test('a sick person’s request for BPJS stands first on the home page, until it is typed', async () => {
+  await openFamily(headOf(12).nik)
+  await sri.go('Minta BPJS diaktifkan lagi')
+  await sri.tick(headOf(12).nama)
+  await sri.send({ perlu_berobat: 'ya' })
+  await sri.sees('Desa Pekuncen', 'tidak menunggu musyawarah')
+  await home(sri)
+  await sri.sees(/orang sakit.*Kotak tugas/)
+  await sri.go('Ketik dahulu')
+  await tickAll()
+  await sri.send({ diketik_pada: DAY })
+  await home(sri)
+  assert.doesNotMatch(await sri.read(), /orang sakit/)
+})
+
 test('a request for secrecy is refused, and nothing of it is stored', async () => {
   const form = { kode_desa: '3302162013', tersegel: 'ya', 'anggota_keluarga.0.nama_lengkap': 'Wulan Rahasia' }
   const headers = { origin: new URL(sri.page.url()).origin, accept: 'text/html' }
@@ -260,6 +275,9 @@ test('the head confirms recorded aid and a death, and both take a wrong list bac
   await sri.sees('menunggu kepala desa')
   for (const _ of ['deciles', 'recipients']) {
     await openTask(sugeng, 'Periksa catatan bantuan')
+    await sugeng.go('Lihat dulu isinya')
+    await sugeng.sees(headOf(20).nama)
+    await sugeng.page.goBack()
     await sugeng.go('Periksa akibatnya')
     await sugeng.send()
     await sugeng.send()

@@ -82,9 +82,7 @@ export async function describeSheet(act: Act, taken: Taken, wilayah: WilayahList
       isCopy && 'Ini salinan. Jangan serahkan lagi bantuan yang sudah ditandatangani di lembar sebelumnya.',
       isApart && sayText('kantor.salur.rahasia'),
       marks.size > 0 && say('salur.dilaporkan_lembar'),
-      anggaran.kode_desa &&
-        unnamed > 0 &&
-        `${unnamed} penerima tidak lagi tercatat di desa ini. Bantuannya ditahan.`,
+      anggaran.kode_desa && unnamed > 0 && say('salur.lembar.pergi', { jumlah: unnamed }),
     ].filter(Boolean),
     bagian: villages.map(([tempat, own]) => ({
       tempat,

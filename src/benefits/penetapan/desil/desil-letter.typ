@@ -22,8 +22,8 @@
 )
 
 #table(
-  columns: (1fr, auto, auto), stroke: 0.5pt,
-  table.header([*Anggota keluarga*], [*NIK*], [*Hubungan*]),
+  columns: (1fr, auto), stroke: 0.5pt,
+  table.header([*Berlaku untuk*], [*NIK*]),
   ..isi.anggota.flatten(),
 )
 

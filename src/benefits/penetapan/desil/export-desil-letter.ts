@@ -8,7 +8,6 @@ import { describeOffice } from '../../../core/export/letterhead.ts'
 import { tellDesil } from '../../../core/penduduk/desil.ts'
 import { familyHref } from '../../../core/penduduk/keluarga/family-href.ts'
 import { findNoKkBulk } from '../../../core/penduduk/keluarga/keluarga-store.ts'
-import { tellHubungan } from '../../../core/penduduk/keluarga/keluarga.ts'
 import { formatTanggal } from '../../../core/periode/calendar.ts'
 import { todayOf } from '../../../core/periode/local-day.ts'
 import { startOfDate } from '../../../core/periode/wib.ts'
@@ -37,11 +36,8 @@ export const exportDesilLetter = defineExport('surat_desil', {
     const isi = {
       ...(await describeOffice(act, kode_kabkota)),
       fakta: await listLetterFacts(act, family),
-      anggota: members.map(({ fakta, hubungan_keluarga }) => [
-        fakta.nama_lengkap,
-        fakta.nik ?? 'belum ada',
-        tellHubungan(hubungan_keluarga),
-      ]),
+      // without relations, which are shown as if a hidden head had left
+      anggota: members.map(({ fakta }) => [fakta.nama_lengkap, fakta.nik ?? 'belum ada']),
       tanggal: formatTanggal(today),
     }
     return {
@@ -58,6 +54,7 @@ async function listLetterFacts(
   act: Act,
   { keluarga_id, kode_kabkota, members }: Family,
 ): Promise<string[][]> {
+  if (keluarga_id === null) throw new Problem('desa.tanpa_desil')
   if ((await findRank(act, keluarga_id, kode_kabkota)).counted) throw new Problem('desa.desil_menunggu')
   // a list that waits may repeat the decile, but the letter quotes the approved one
   const ranks = await findDeciles(act, kode_kabkota, [{ keluarga_id }])

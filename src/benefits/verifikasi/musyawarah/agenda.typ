@@ -37,7 +37,7 @@ Tempat: #box(width: 5cm, pdf.artifact(line(length: 100%, stroke: 0.5pt)))
     ..isi.orang.keluarga.enumerate().map(((n, k)) => (str(n + 1), [#k.nama#if k.diminta != "" [ \ #emph(k.diminta)]], k.bersama, kotak, kotak, [])).flatten(),
   )
 }
-Yang tidak disepakati diberi tahu sebabnya dengan sopan, dan boleh mengajukan keberatan.
+Yang tidak disepakati diberi tahu sebabnya dengan sopan, dan boleh mengajukan keberatan ke Dinas Sosial.
 
 #pagebreak()
 = Daftar hadir

@@ -49,7 +49,7 @@
 == Tidak disepakati: #isi.tidak.jumlah
 #if isi.tidak.keluarga.len() > 0 {
   daftar(isi.tidak)
-  [Sebabnya disampaikan kepada orangnya sendiri. Mereka boleh mengajukan keberatan.]
+  [Sebabnya disampaikan kepada orangnya sendiri. Mereka boleh mengajukan keberatan ke Dinas Sosial.]
 }
 
 == Pendapat lain tentang musyawarah atau daftarnya

@@ -57,10 +57,7 @@ export async function readVillageSteps(act: Act, kode_desa: string): Promise<Vil
     await readBltStep(act, kode_desa),
     describeStep(
       'usulan',
-      [
-        say('register_desa.usulan.kata', await countProposals(act, kode_desa)),
-        await formatSick(act, kode_desa),
-      ],
+      [say('register_desa.usulan.kata', await countProposals(act, kode_desa))],
       '/petugas/cari',
     ),
   ]
@@ -86,11 +83,10 @@ async function readBltStep(act: Act, kode_desa: string): Promise<VillageStep> {
   return { title: say('register_desa.blt'), state: say('register_desa.blt.kurang'), button }
 }
 
-/** Their tasks may stand behind those of a whole meeting. */
-async function formatSick(act: Act, kode_desa: string): Promise<string> {
+/** Sick people whose request waits to be typed. Their tasks may stand behind those of a whole meeting. */
+export async function countSickRequests(act: Act, kode_desa: string): Promise<number> {
   const untyped = (await findUntypedCases(act, kode_desa)).map(({ perkara_id }) => perkara_id)
-  const jumlah = [...(await findUsulanRequests(act, untyped)).values()].filter(({ isSick }) => isSick).length
-  return jumlah > 0 ? say('register_desa.usulan.sakit', { jumlah }) : ''
+  return [...(await findUsulanRequests(act, untyped)).values()].filter(({ isSick }) => isSick).length
 }
 
 async function countProposals({ tx }: Act, kode_desa: string): Promise<Record<string, number>> {

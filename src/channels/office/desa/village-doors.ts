@@ -29,6 +29,7 @@ const DOORS: readonly Door[] = [
   [/^\/(beda|perbaiki|telaah|pasangan)(\/|$)/, { operator: CLERK }],
   [/^\/kabar(\/|$)/, { operator: [...OPERATOR, ...CLERK] }],
   [/^\/impor\/:impor_id$/, { operator: ADMIN, head: ADMIN }],
+  [/^\/impor\/:impor_id\/beda$/, { operator: ADMIN, head: HEAD }],
   [/^\/(impor|desil|kerja|cadangan)(\/|$)/, { operator: ADMIN }],
   [/^\/catatan_bantuan(\/|$)/, { operator: CLERK, head: HEAD }],
   [/^\/dokumen(\/|$)/, { head: HEAD }],

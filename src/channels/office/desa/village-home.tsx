@@ -13,7 +13,7 @@ import { MachineCard } from '../home/machine-card.tsx'
 import { dropSharedWork, type RoleWork } from '../inbox/other-roles.ts'
 import { type InboxRow, readInboxRows } from '../inbox/read-rows.ts'
 import { TaskButtons } from '../inbox/role-work.tsx'
-import { readVillageSteps, type VillageStep } from './read-village-steps.ts'
+import { countSickRequests, readVillageSteps, type VillageStep } from './read-village-steps.ts'
 import { VILLAGE_GUIDE } from '../frame/guides.ts'
 
 /** How many tasks of each role the home page names. */
@@ -31,7 +31,9 @@ export async function showVillageHome(
   const rows = await readInboxRows(act, deps, tasks.slice(0, VILLAGE_HOME_TASKS))
   const roles = [{ peran: act.actor.peran, tasks, rows }, ...dropSharedWork(frame.matters, others)]
   const more = roles.some((one) => one.tasks.length > one.rows.length)
-  const steps = await readVillageSteps(act, (await findOwnVillageIn(act.tx)) ?? '')
+  const kode_desa = (await findOwnVillageIn(act.tx)) ?? ''
+  const steps = await readVillageSteps(act, kode_desa)
+  const sick = isOperator ? await countSickRequests(act, kode_desa) : 0
   const backup = isOperator ? await readBackupState(act) : null
   const body = (
     <>
@@ -39,6 +41,11 @@ export async function showVillageHome(
         <h1>{frame.place}</h1>
         <span class="dim">{formatDay(act.now)}</span>
       </div>
+      {sick > 0 && (
+        <p class="card problem">
+          <a href="/petugas/usulan/recordTyping">{say('register_desa.usulan.sakit', { jumlah: sick })}</a>
+        </p>
+      )}
       <MachineCard
         lines={(isOperator && (await deps.lookMachine?.())) || []}
         isFaults

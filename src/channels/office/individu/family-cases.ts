@@ -6,6 +6,7 @@ import { type Family, peopleOf } from '../../../records/individu/public.ts'
 import { findAbsent, WAITING } from '../../../benefits/verifikasi/public.ts'
 import {
   DECIDERS,
+  DESIL_REQUEST,
   describeTypedUsulan,
   findUsulanRequests,
   joinRequests,
@@ -111,7 +112,7 @@ function formatBundle(family: Family, bundle: Bundle): Cell[] {
   const what =
     jenis === 'pbi' && jalur === 'hapus' && family.person.status_hidup !== 'pindah'
       ? [say('keluarga.berhenti')]
-      : asked
+      : asked.map((one) => (one === DESIL_REQUEST ? say(`permintaan_desa.${one}`) : one))
   const text = say(`jenis.${jenis}`) + (what.length > 0 ? `: ${what.join(', ').replaceAll('_', ' ')}` : '')
   return [{ text, href: `/petugas/kasus/${perkara_id}` }, formatWho(family, bundle), say(`status.${status}`)]
 }

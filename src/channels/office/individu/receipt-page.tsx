@@ -31,6 +31,7 @@ export function showReceipt(act: Act, frame: Frame, tickets: FamilyTickets): Sho
       )}
       <div lang="id">
         <h1>{sheet.title}</h1>
+        {frame.post && <p>{frame.place}</p>}
         <p>{sheet.received}</p>
         <h2>{sheet.key}</h2>
         <Sections sections={[sheet.tickets]} />
