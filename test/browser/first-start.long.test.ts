@@ -5,11 +5,11 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 
 import { join } from 'node:path'
 import { after, afterEach, beforeEach, test } from 'node:test'
 import type pg from 'pg'
-import { openSetara } from '../../src/main/assembly/setara.ts'
+import { openServer } from '../../src/main/assembly/setara.ts'
 import { readConfig } from '../../src/main/settings/config.ts'
 import { readSettings, writeSettings } from '../../src/main/settings/settings-file.ts'
 import { createRecoveryKey } from '../../src/platform/cadangan/recovery-key.ts'
-import { withClient } from '../../src/platform/db/prepare-database.ts'
+import { prepareEmpty, withClient } from '../../src/platform/db/prepare-database.ts'
 import { setClock } from '../../src/platform/db/schema/clock.ts'
 import { assertFit } from '../support/axe.ts'
 import { openChromium } from '../support/chromium.ts'
@@ -74,8 +74,10 @@ async function pressButton() {
 }
 
 async function asOwner<T>(ask: (owner: pg.Client) => Promise<T>) {
-  const setara = await openSetara(readConfig({ SETARA_DATA: register, SETARA_LOG: 'silent' }))
-  return withClient(setara.urls.setara_migrasi, ask).finally(() => setara.close())
+  // not openSetara, which would give this process a village's words for all later files
+  const database = await openServer(readConfig({ SETARA_DATA: register }))
+  const urls = await prepareEmpty({ ...database, keyDir: join(register, 'kunci') })
+  return withClient(urls.setara_migrasi, ask).finally(() => database.close())
 }
 
 async function importFamilies(count: number) {
