@@ -21,7 +21,10 @@ function fieldsOf(template: string, variable: string): object {
 }
 
 const tabel = [{ nama: ODD, kolom: [[ODD, 20]], baris: [row(1)] }]
-const people = { jumlah: ODD, keluarga: [{ ...fill('nama bersama'), beda: [fill('siapa pendapat')] }] }
+const people = {
+  jumlah: ODD,
+  keluarga: [{ ...fill('nama bersama diminta'), beda: [fill('siapa pendapat')] }],
+}
 
 /** By template, the fields that are not text. */
 const SHAPES: Record<string, (of: (variable: string) => object) => object> = {
@@ -35,8 +38,11 @@ const SHAPES: Record<string, (of: (variable: string) => object) => object> = {
     ...fill('kop catatan', row(1)),
   }),
   'kejadian/needs': () => ({ tabel }),
+  'papers/pengumuman': () => ({ kop: row(1), fakta: [row(2)] }),
+  'papers/undangan': () => ({ kop: row(1), tabel: [{ baris: [row(5)] }] }),
+  'desil/desil-letter': () => ({ kop: row(1), fakta: [row(2)], anggota: [row(2)] }),
   'laporan/laporan': () => ({
-    tabel,
+    tabel: [...tabel, ...tabel],
     pengantar: {},
     sementara: true,
     tentang: [row(2)],
@@ -71,7 +77,7 @@ const SHAPES: Record<string, (of: (variable: string) => object) => object> = {
     const letter = { ...of('s'), bahasa: 'id', kabar: [of('k')], ...fill('kop tiket', row(2)) }
     const mudah = { baris: [{ svg: qr, tebal: true, baris: row(1) }], lengkap: ODD }
     const surat = [[{ ...letter, besar: false, mudah: null }], [{ ...letter, besar: true, mudah }]]
-    const pengantar = { ...of('d'), amplop: [{ ...fill('untuk alamat'), pribadi: true }] }
+    const pengantar = { ...of('d'), situs: true, amplop: [{ ...fill('untuk alamat'), pribadi: true }] }
     return { berkas: [{ pengantar, surat }] }
   },
   'kartu/kartu': (of) => {

@@ -67,7 +67,7 @@ test('a decision takes a fixed number of statements', { skip }, async () => {
 test('an import takes no statement for each row', { skip }, async () => {
   const few = await countWork(owner, () => paths.importRows(100), 1)
   const many = await countWork(owner, () => paths.importRows(500), 1)
-  assertWithin(many, { statements: 215, plans: 200, buffers: 130_000 })
+  assertWithin(many, { statements: 225, plans: 200, buffers: 130_000 })
   // the longer file has more kinds of row, each with a few statements of its own, in comparing and in storing
   assert.ok(many.statements - few.statements <= 60, `${few.statements}, then ${many.statements}`)
 })

@@ -14,7 +14,7 @@ const migrations = readMigrations(join(root, 'migrations'))
 const testDb = await createEarlierDatabase(
   migrations.filter(
     ({ nama }) =>
-      !/^(012[3-6]|0131|0205|0210|0261|0279|0289|029[5-7]|030[236]|0317|0320|0329|0399)-/.test(nama),
+      !/^(012[3-6]|0131|0205|0210|0261|0279|0289|029[5-7]|030[236]|0317|0320|0329|0399|0405)-/.test(nama),
   ),
 )
 after(() => testDb.close())
