@@ -154,9 +154,9 @@ const CHANGEABLE = [
   'update individu', // the current facts; each version stays in individu_versi
   'update isian', // the answers so far
   'update jadwal_bayar', // taken back or replaced
+  'update jam_laptop', // the last moment that a laptop's clock showed
   'update jawaban_butir', // who closed its task, once
   'update jawaban_kementerian', // its stage and cursor; the records that carry it out and take it back
-  'update jam_laptop', // the last moment that a laptop's clock showed
   'update kabar', // sent, printed, delivered
   'update kartu_akses', // replaced, once
   'update keberatan', // withdrawn
