@@ -22,7 +22,9 @@ const ANSWERS = {
 }
 const send = (typed: Record<string, string>) =>
   app.inject({
-    ...{ method: 'POST', url: FORM, payload: new URLSearchParams(typed).toString() },
+    method: 'POST',
+    url: FORM,
+    payload: new URLSearchParams(typed).toString(),
     headers: { 'content-type': 'application/x-www-form-urlencoded' },
   })
 

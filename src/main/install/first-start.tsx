@@ -160,7 +160,9 @@ async function takeSetupForm(
     await answer('kode', (text) => gate.requireCode(text))
     const plan = await form.read(answer)
     if (!hasRecipient(config.data)) {
-      keyPage = (refusal) => <RecoveryKeyPage place={plan.place} {...{ recoveryKey, typed, refusal }} />
+      keyPage = (refusal) => (
+        <RecoveryKeyPage place={plan.place} recoveryKey={recoveryKey} typed={typed} refusal={refusal} />
+      )
       if (typed['kelompok'] === undefined) return await sendSetupPage(reply, keyPage())
       await answer('kelompok', (text) => requireLastGroup(recoveryKey, text))
     }
@@ -172,7 +174,11 @@ async function takeSetupForm(
     if (!(problem instanceof LaunchProblem)) throw problem
     const refusal = { problem, field }
     const page =
-      field === 'kelompok' && keyPage ? keyPage(refusal) : <SetupFormPage {...{ form, typed, refusal }} />
+      field === 'kelompok' && keyPage ? (
+        keyPage(refusal)
+      ) : (
+        <SetupFormPage form={form} typed={typed} refusal={refusal} />
+      )
     return sendSetupPage(reply, page, 422)
   }
 }
