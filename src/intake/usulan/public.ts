@@ -34,6 +34,7 @@ export {
   BPJS_REQUEST,
   DESIL_REQUEST,
   findUsulanRequests,
+  isVillageRequestSql,
   joinRequests,
   type UsulanRequest,
   VILLAGE_REQUESTS,

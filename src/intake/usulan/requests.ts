@@ -1,4 +1,4 @@
-import { sql } from 'kysely'
+import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { inRegency } from '../../platform/db/citus.ts'
 import { isVillageRegister } from '../../platform/db/installation/pihak.ts'
@@ -10,6 +10,13 @@ import { splitPrograms } from './family-program.ts'
 export const DESIL_REQUEST = 'DESIL'
 export const BPJS_REQUEST = 'PBI'
 export const VILLAGE_REQUESTS: readonly string[] = [DESIL_REQUEST, BPJS_REQUEST]
+
+/** Whether the case `p` is one of these two requests. */
+export function isVillageRequestSql(act: Pick<Act, 'tx' | 'luar'>): RawBuilder<boolean> {
+  if (!isVillageRegister(act)) return sql`false`
+  return sql`exists (select from usulan u where u.perkara_id = p.perkara_id and u.kode_kabkota = p.kode_kabkota
+    and u.program = any (${VILLAGE_REQUESTS}::text[]))`
+}
 
 /** What one proposal asks for. */
 export interface UsulanRequest {

@@ -1,13 +1,12 @@
 import { sql } from 'kysely'
 import { Type } from 'typebox'
 import type { Act } from '../../platform/audit/act.ts'
-import { isVillageRegister } from '../../platform/db/installation/pihak.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { Uuid } from '../../core/perkara/fields.ts'
 import { referUsulan } from '../../intake/rujukan/open-rujukan.ts'
-import { submitUsulan, VILLAGE_REQUESTS } from '../../intake/usulan/public.ts'
+import { isVillageRequestSql, submitUsulan } from '../../intake/usulan/public.ts'
 import { findPerson } from './open-person.ts'
 import { listedSinceSql } from '../../core/penduduk/listed-since.ts'
 
@@ -34,10 +33,6 @@ export async function findUnlisted(
   peristiwa_id = '',
 ): Promise<Unlisted[]> {
   const own = ids.map((individu_id) => uuidFrom(peristiwa_id, individu_id))
-  const butRequests = isVillageRegister(act)
-    ? sql`and not exists (select from usulan u where u.perkara_id = p.perkara_id and u.kode_kabkota = p.kode_kabkota
-        and u.program = any (${VILLAGE_REQUESTS}::text[]))`
-    : sql``
   const { rows } = await sql<Unlisted>`
     select i.individu_id, i.nama_lengkap, a.keluarga_id, i.kode_desa, i.protection_level = 'tersegel' as "isSealed",
       i.nik_bi is not null as "hasNik"
@@ -46,7 +41,7 @@ export async function findUnlisted(
     where i.individu_id = any (${ids}::uuid[]) and i.status_hidup = 'hidup' and ${listedSinceSql(act)} is null
       and i.digabung_ke is null and not exists (select from perkara p where p.individu_id = i.individu_id
         and p.kode_kabkota = i.kode_kabkota and p.jenis = 'usulan' and p.tenggat is not null
-        and p.perkara_id <> all (${own}::uuid[]) ${butRequests})
+        and p.perkara_id <> all (${own}::uuid[]) and not ${isVillageRequestSql(act)})
     order by i.nama_norm, i.individu_id`.execute(act.tx)
   return rows
 }
