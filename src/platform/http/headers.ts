@@ -2,12 +2,13 @@ import { gzip } from 'node:zlib'
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import { YEAR_S } from '../lib/duration.ts'
 import { OFFICE_SCRIPT, PASSKEY_SCRIPT, SURAT_SCRIPT } from '../web/client/offline.ts'
-import { FIGURES_STYLE, STYLE, OFFICE_STYLE } from '../web/css/stylesheet.ts'
+import { FIGURES_STYLE, STYLE, OFFICE_FONT, OFFICE_STYLE } from '../web/css/stylesheet.ts'
 import { PETA_FILES } from '../web/client/peta.ts'
 
 const CSP = [
   "default-src 'none'",
   `style-src 'self' ${STYLE.csp}`,
+  "font-src 'self'",
   "img-src 'self' data:",
   "media-src 'self'",
   "script-src 'self'",
@@ -72,7 +73,7 @@ export function hasStyle(request: FastifyRequest): boolean {
 }
 
 /**
- * Serves the style sheets, and the scripts of officers and passkeys. Their addresses contain a hash of the content, so browsers may
+ * Serves the style sheets, the font, and the scripts of officers and passkeys. Their addresses contain a hash of the content, so browsers may
  * cache them for ever.
  */
 export function addStyleRoute(app: FastifyInstance): void {
@@ -86,11 +87,11 @@ export function addStyleRoute(app: FastifyInstance): void {
     { ...PETA_FILES.script, type: 'text/javascript' },
     { ...PETA_FILES.style, type: 'text/css' },
   ]
-  for (const { path, text, type } of files)
+  const serve = (path: string, type: string, body: string | Buffer): void => {
     app.get(path, async (_request, reply) =>
-      reply
-        .header('content-type', `${type}; charset=utf-8`)
-        .header('cache-control', `public, max-age=${YEAR_S}, immutable`)
-        .send(text),
+      reply.type(type).header('cache-control', `public, max-age=${YEAR_S}, immutable`).send(body),
     )
+  }
+  for (const { path, text, type } of files) serve(path, `${type}; charset=utf-8`, text)
+  serve(OFFICE_FONT.path, 'font/woff2', OFFICE_FONT.body)
 }

@@ -3,7 +3,8 @@ import { PERAN_CARI } from '../../../core/petugas/petugas.ts'
 import type { SignedIn } from '../../../platform/http/session.ts'
 import { bahasaShown, langOf, type OfficeBahasa, say } from '../../../platform/lib/language.ts'
 import { OFFICE_SCRIPT } from '../../../platform/web/client/offline.ts'
-import { OFFICE_STYLE } from '../../../platform/web/css/stylesheet.ts'
+import { OFFICE_FONT, OFFICE_STYLE } from '../../../platform/web/css/stylesheet.ts'
+import { OfficeIcon, type OfficeIconName } from '../../../platform/web/office/office-icon.tsx'
 import type { Service } from '../../../platform/web/page.tsx'
 import { textOf } from '../../../platform/lib/words/words.ts'
 import { DemoBar } from './demo-bar.tsx'
@@ -15,6 +16,7 @@ import type { VillagePost } from '../../../core/petugas/village-preset.ts'
 
 /** An entry of the menu. It leads to the first of its pages. */
 export interface MenuEntry extends MenuLink {
+  icon: OfficeIconName
   pages: readonly MenuLink[]
 }
 
@@ -83,6 +85,7 @@ function Workbench(props: PageProps) {
         <meta name="viewport" content="width=device-width, initial-scale=1" />
         <meta name="color-scheme" content="light dark" />
         <link rel="stylesheet" href={OFFICE_STYLE.path} />
+        <link rel="preload" href={OFFICE_FONT.path} as="font" crossOrigin="anonymous" />
         <script type="module" src={OFFICE_SCRIPT.path} />
       </head>
       <body>
@@ -90,12 +93,15 @@ function Workbench(props: PageProps) {
           {say('lewati')}
         </a>
         <header class="top">
-          <a href="/petugas">Setara</a>
+          <a class="logo" href="/petugas">
+            Setara
+          </a>
           {hasMenu && <Search peran={frame.post ? 'operator_desa' : frame.officer.peran} />}
           <div class="help">
             <a
               href={`/petugas/panduan/${frame.post ? VILLAGE_GUIDE : findGuide(frame.path, frame.officer.peran)}`}
             >
+              <OfficeIcon name="circle-question-mark" />
               {say('panduan')}
             </a>
             <OtherLanguage {...frame.language} />
@@ -119,14 +125,12 @@ function Workbench(props: PageProps) {
             {say('akun.baru')}. <a href="/petugas/akun">{say('akun.periksa')}</a>
           </p>
         )}
-        <div class="frame">
-          {hasMenu && <Menu {...frame} />}
-          <main id="halaman">
-            {frame.notice?.()}
-            {props.children}
-            <Shortcuts />
-          </main>
-        </div>
+        {hasMenu && <Menu {...frame} />}
+        <main id="halaman">
+          {frame.notice?.()}
+          {props.children}
+          <Shortcuts />
+        </main>
       </body>
     </>
   )
@@ -137,6 +141,7 @@ function OtherLanguage({ bahasa, switchHref }: Frame['language']) {
   const other = bahasa === 'en' ? 'id' : 'en'
   return (
     <a href={switchHref} hreflang={other} lang={other}>
+      <OfficeIcon name="languages" />
       {textOf(other, 'bahasa')}
     </a>
   )
@@ -179,6 +184,7 @@ function Search({ peran }: { peran: string }) {
   const label = say(PERAN_CARI.includes(peran) ? 'cari_apa_saja' : 'cari_tugas')
   return (
     <form class="find" method="post" action="/petugas/cari" role="search">
+      <OfficeIcon name="search" />
       <input
         name="nama"
         type="search"
@@ -231,7 +237,7 @@ function Who({ officer: { nama = '', peran, roles = [] }, place, post }: Frame) 
         <strong>{nama}</strong>{' '}
         {`${say(post ? `register_desa.jabatan.${post}` : `peran.${peran}`)}, ${place}`}
       </summary>
-      <form method="post" action="/petugas/peran">
+      <form class="options" method="post" action="/petugas/peran">
         {roles
           .filter((role) => role !== peran && !post)
           .map((role) => (
@@ -276,7 +282,11 @@ function findPage(menu: readonly MenuEntry[], path: string): MenuLink | undefine
     .toSorted((a, b) => b.href.length - a.href.length)[0]
 }
 
-function Links(props: { links: readonly MenuLink[]; current: MenuLink | undefined; path: string }) {
+function Links(props: {
+  links: readonly (MenuLink | MenuEntry)[]
+  current: MenuLink | undefined
+  path: string
+}) {
   const { links, current, path } = props
   const here = current?.href === path ? 'page' : 'true'
   return (
@@ -284,6 +294,7 @@ function Links(props: { links: readonly MenuLink[]; current: MenuLink | undefine
       {links.map((link) => (
         <li>
           <a href={link.href} aria-current={link === current ? here : undefined}>
+            {'icon' in link && <OfficeIcon name={link.icon} />}
             {link.text} {link.jumlah ? <span class="count">{link.jumlah}</span> : null}
           </a>
         </li>

@@ -1,6 +1,7 @@
 import type { MenuEntry } from './frame.tsx'
 import type { MenuLink } from '../../../core/perkara/office/pages.ts'
 import { say } from '../../../platform/lib/language.ts'
+import type { OfficeIconName } from '../../../platform/web/office/office-icon.tsx'
 import { isOfProgram, OF_PROGRAM } from '../../../core/perkara/office/moved.ts'
 import { INBOX } from '../../../core/perkara/queue/queue-address.ts'
 
@@ -19,6 +20,15 @@ const ENTRIES = {
   pantau: ['bnba', 'cakupan', 'angka', 'kemajuan', 'papan', 'rencana', 'survei', 'jumlah_penduduk', 'bukaan', 'mutu', 'salinan',
     'selisih'],
   kantor: ['kantor', 'petugas', 'pengakuan', 'admin', 'permintaan', 'mitra', 'hari_libur'],
+}
+
+const ICONS: Readonly<Record<string, OfficeIconName>> = {
+  tugas: 'inbox',
+  warga: 'users',
+  bulan: 'calendar-days',
+  bantuan: 'wallet',
+  pantau: 'chart-column',
+  kantor: 'building-2',
 }
 
 interface Place {
@@ -44,12 +54,13 @@ export function arrangeMenu(pages: readonly MenuLink[], count: Count | null): Me
   const sorted = pages
     .filter(({ href }) => !hasPrograms || !isOfProgram(href))
     .toSorted((a, b) => placeOf(a).order - placeOf(b).order)
-  const menu: MenuEntry[] = [{ href: '/petugas', text: say('menu.beranda'), pages: [] }]
+  const menu: MenuEntry[] = [makeHomeEntry()]
   for (const [entry, own] of Map.groupBy(sorted, (page) => placeOf(page).entry)) {
     for (const { href, text } of own.slice(0, 1))
       menu.push({
         href,
         text: own.length > 1 || href === INBOX ? say(`menu.${entry}`) : text,
+        icon: iconOf(entry),
         pages: own,
       })
   }
@@ -59,8 +70,16 @@ export function arrangeMenu(pages: readonly MenuLink[], count: Count | null): Me
 
 /** A village's few pages each have an entry. It shows no count, which would be of one role only. */
 export function arrangeFlatMenu(pages: readonly MenuLink[]): MenuEntry[] {
-  const entries = pages.map((page) => ({ ...page, pages: [page] }))
-  return [{ href: '/petugas', text: say('menu.beranda'), pages: [] }, ...entries]
+  const entries = pages.map((page) => ({ ...page, icon: iconOf(placeOf(page).entry), pages: [page] }))
+  return [makeHomeEntry(), ...entries]
+}
+
+function makeHomeEntry(): MenuEntry {
+  return { href: '/petugas', text: say('menu.beranda'), icon: 'house', pages: [] }
+}
+
+function iconOf(entry: string): OfficeIconName {
+  return ICONS[entry] ?? 'file-text'
 }
 
 function placeOf({ href }: MenuLink): Place {
