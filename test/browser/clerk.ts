@@ -123,11 +123,11 @@ export class Clerk {
       assert.ok(typeof one === 'string' ? text.includes(one) : one.test(text), `${one} is not in: ${text}`)
   }
 
-  /** The whole words, perhaps with a count, go before a beginning; the page goes before its menu. */
+  /** The whole words, perhaps with a count, go before a beginning; the page goes before its menu, and both before a fold. */
   async #find(words: string, beside?: string): Promise<Locator> {
     const { page } = this
     const start = `^\\s*${words.replace(/[()?.]/g, '\\$&')}`
-    for (const hasText of [new RegExp(`${start}[\\s\\d+]*$`), new RegExp(start)]) {
+    for (const hasText of [new RegExp(`${start}[\\s\\d+·]*$`), new RegExp(start)]) {
       const named = page.locator('a:visible, button:visible', { hasText })
       const places =
         beside === undefined
@@ -135,6 +135,12 @@ export class Clerk {
           : [page.locator('main :is(tr, li, .card)', { hasText: beside, has: named }).last()]
       for (const place of places)
         if ((await place.locator(named).count()) > 0) return place.locator(named).first()
+    }
+    const has = page.locator('a, button', { hasText: new RegExp(start) })
+    const folds = page.locator('main details:is(.menu-button, .fold):not([open]):visible', { has })
+    if ((await folds.count()) > 0) {
+      await folds.first().locator('> summary').click()
+      return this.#find(words, beside)
     }
     return assert.fail(`nothing says "${words}" on ${page.url()}:\n${await this.read()}`)
   }

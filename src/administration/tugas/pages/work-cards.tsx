@@ -1,11 +1,17 @@
 import type { VNode } from 'preact'
-import { langOf, say } from '../../../platform/lib/language.ts'
+import { say } from '../../../platform/lib/language.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
+import { Marked } from '../../../platform/web/in-language.tsx'
+import { EmptyState, OfficeCard } from '../../../platform/web/office/card.tsx'
+import type { OfficeIconName } from '../../../platform/web/office/office-icon.tsx'
+import { FoldRow, ListRow, RowList } from '../../../platform/web/office/row.tsx'
 import { Due } from '../../../core/perkara/queue/due-tag.tsx'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import { formatItemCount } from '../../../core/work/capped-count.ts'
+import type { WorkKind } from '../../../core/work/cost.ts'
 import { isLate } from '../../../core/work/read-work.ts'
 import {
+  countTasks,
   groupMatters,
   isOpportunity,
   listByKind,
@@ -23,67 +29,82 @@ interface Props {
   now: Date
 }
 
-/** An officer's work by kind. Each count opens its rows in the inbox, and each reason the page where it is done. */
+export const WORK_ICONS: Readonly<Record<WorkKind, OfficeIconName>> = {
+  bahaya: 'siren',
+  jawab: 'message-circle',
+  kunjungan: 'map-pin',
+  putusan: 'scale',
+  perubahan: 'pencil',
+  identitas: 'id-card',
+  persetujuan: 'stamp',
+  bulan: 'calendar-days',
+  pembayaran: 'banknote',
+  surat: 'mail',
+  berkas: 'file-text',
+  kantor: 'building-2',
+}
+
+/** So many rows fit the first screen of a laptop. */
+const MOST_ROWS = 7
+
+/** An officer's work. While few things wait, each has a row that opens its page; else each kind has one that opens the inbox. */
 export function OwnWork({ matters, now, peran }: Props & { peran: string }): VNode {
   const all = listInbox(matters)
+  if (all.length === 0)
+    return (
+      <OfficeCard title={say('menunggu_anda')} id="menunggu">
+        <EmptyState icon="check" title={say('tidak_menunggu')}>
+          {say(`nanti.${peran}`)}
+        </EmptyState>
+      </OfficeCard>
+    )
   const kinds = listByKind(matters)
+  const named = kinds.flatMap(({ tasks }) => groupMatters(tasks.flat(), ({ name }) => name))
+  const total = (
+    <>
+      <a href={inboxHref()}>{say('kotak_tugas.jumlah', { jumlah: all.length })}</a>{' '}
+      <Load tasks={all} query={{}} now={now} />
+    </>
+  )
   return (
-    <section class="card work" id="menunggu">
-      <h2>{say('menunggu_anda')}</h2>
-      {all.length === 0 ? (
-        <p>{`${say('tidak_menunggu')} ${say(`nanti.${peran}`)}`}</p>
-      ) : (
-        <>
-          <p class="row">
-            <a href={inboxHref()}>{say('kotak_tugas.jumlah', { jumlah: all.length })}</a>
-            <Load tasks={all} query={{}} now={now} />
-          </p>
-          <table>
-            <thead>
-              <tr>
-                <th scope="col">{say('kolom.langkah')}</th>
-                <th scope="col" class="n">
-                  {say('kolom.jumlah')}
-                </th>
-                <th scope="col" class="n">
-                  {say('kolom.tenggat')}
-                </th>
-              </tr>
-            </thead>
-            <tbody>
-              {kinds.map(({ kind, tasks }) => (
-                <tr>
-                  <td>
-                    <a href={inboxHref({ golongan: kind })}>{say(`golongan.${kind}`)}</a>{' '}
-                    <Reasons matters={tasks.flat()} />
-                  </td>
-                  <td class="n">{tasks.length}</td>
-                  <td class="n">
-                    <TaskDue matters={tasks.flat()} now={now} />
-                  </td>
-                </tr>
-              ))}
-            </tbody>
-          </table>
-        </>
-      )}
+    <OfficeCard title={say('menunggu_anda')} aside={total} id="menunggu">
+      <RowList>
+        {named.length <= MOST_ROWS
+          ? named.map((same) => <NamedRow same={same} now={now} />)
+          : kinds.map((one) => <KindRow {...one} now={now} />)}
+      </RowList>
       {sumBy(kinds, ({ tasks }) => tasks.length) > all.length && (
         <span class="hint">{say('kotak_tugas.sekeluarga')}</span>
       )}
-    </section>
+    </OfficeCard>
   )
 }
 
-function Reasons({ matters }: Pick<Props, 'matters'>): VNode {
+function NamedRow({ same, now }: { same: Task; now: Date }): VNode {
+  const [{ text, cost, href, listHref, perkara }] = same
   return (
-    <span class="hint reasons">
-      {groupMatters(matters, ({ name }) => name).map(([{ text, href, listHref, perkara }], at) => (
-        <>
-          {at > 0 && ' '}
-          <a href={perkara ? listHref : href}>{text}</a>
-        </>
-      ))}
-    </span>
+    <ListRow
+      href={perkara ? listHref : href}
+      icon={WORK_ICONS[cost.kind]}
+      tone={cost.kind === 'bahaya' ? 'bad' : ''}
+      title={`${text} · ${countTasks(same)}`}
+      hint={say(`golongan.${cost.kind}`)}
+      end={<TaskDue matters={same} now={now} />}
+    />
+  )
+}
+
+function KindRow({ kind, tasks, now }: { kind: WorkKind; tasks: readonly Task[]; now: Date }): VNode {
+  const matters = tasks.flat()
+  return (
+    <ListRow
+      href={inboxHref({ golongan: kind })}
+      icon={WORK_ICONS[kind]}
+      tone={kind === 'bahaya' ? 'bad' : ''}
+      title={`${say(`golongan.${kind}`)} · ${tasks.length}`}
+      hint={say('beranda.berikutnya', { tugas: matters[0]?.text ?? '' })}
+      end={<TaskDue matters={matters} now={now} />}
+    />
   )
 }
 
@@ -138,33 +159,34 @@ export function Opportunities({
 }: Pick<Props, 'matters'> & { wilayah: WilayahList }): VNode | null {
   const largestFirst = matters.filter(isOpportunity).sort((a, b) => (b.jumlah ?? 1) - (a.jumlah ?? 1))
   if (largestFirst.length === 0) return null
+  const named = groupMatters(largestFirst, ({ name }) => name)
   return (
-    <section class="card" id="peluang">
-      <h2>{say('kotak_tugas.peluang')}</h2>
-      <span class="hint">{say('kotak_tugas.peluang.petunjuk')}</span>
-      <table>
-        <tbody>
-          {groupMatters(largestFirst, ({ name }) => name).map((same) => {
-            const [{ text, listHref, kode_desa }] = same
-            const most =
-              kode_desa && same.length > 1 && say('kotak_tugas.terbanyak', { desa: wilayah.nama(kode_desa) })
-            return (
-              <tr>
-                <td>
-                  <a href={listHref}>{text}</a>
-                  {most && (
-                    <span class="hint" lang={langOf(most)}>
-                      {most}
-                    </span>
-                  )}
-                </td>
-                <td class="n">{formatItemCount(same)}</td>
-              </tr>
-            )
-          })}
-        </tbody>
-      </table>
-    </section>
+    <OfficeCard id="peluang">
+      <RowList>
+        <FoldRow
+          title={`${say('kotak_tugas.peluang')} · ${named.length}`}
+          hint={say('kotak_tugas.peluang.petunjuk')}
+        >
+          <RowList>
+            {named.map((same) => {
+              const [{ text, listHref, kode_desa }] = same
+              const most =
+                kode_desa &&
+                same.length > 1 &&
+                say('kotak_tugas.terbanyak', { desa: wilayah.nama(kode_desa) })
+              return (
+                <ListRow
+                  href={listHref}
+                  title={text}
+                  hint={most && <Marked text={most} />}
+                  end={formatItemCount(same)}
+                />
+              )
+            })}
+          </RowList>
+        </FoldRow>
+      </RowList>
+    </OfficeCard>
   )
 }
 
@@ -172,9 +194,8 @@ export function Opportunities({
 export function LateWork({ rows, now }: { rows: readonly LateRow[]; now: Date }): VNode | null {
   if (rows.length === 0) return null
   return (
-    <section class="card work" id="terlambat">
-      <h2>{say('beranda.terlambat')}</h2>
-      <table>
+    <OfficeCard title={say('beranda.terlambat')} id="terlambat">
+      <table class="stack">
         <tbody>
           {rows.map(({ text, href, jumlah, due, awaited, remedy }) => (
             <tr>
@@ -192,6 +213,6 @@ export function LateWork({ rows, now }: { rows: readonly LateRow[]; now: Date })
           ))}
         </tbody>
       </table>
-    </section>
+    </OfficeCard>
   )
 }

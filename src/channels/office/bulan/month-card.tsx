@@ -1,6 +1,7 @@
 import type { VNode } from 'preact'
 import type { Act } from '../../../platform/audit/act.ts'
 import { say } from '../../../platform/lib/language.ts'
+import { StepMeter } from '../../../platform/web/office/meter.tsx'
 import { periodeOf } from '../../../core/periode/wib.ts'
 import { sectionsOf } from '../../../core/perkara/office/declared.ts'
 import type { Waiting } from '../../../core/perkara/queue/queue-store.ts'
@@ -35,17 +36,19 @@ export async function readMonthCard(
 export function MonthCard({ steps, at, now }: MonthCardProps): VNode {
   const step = steps[at]
   const mine = steps.flatMap(({ own }) => (own ? tellButton(own) : []))
+  const isOver = steps.every((one) => one.isDone)
   return (
-    <section class="card">
+    <a class="card" href={BULAN_SECTION.path}>
       <h2>{say('bulan.kartu', { nomor: at + 1, semua: steps.length })}</h2>
-      <div class="month-bar">
-        {steps.map(({ isDone }, n) => (
-          <i class={n === at && !steps.every((one) => one.isDone) ? 'now' : isDone ? 'done' : undefined} />
-        ))}
-      </div>
+      <StepMeter
+        steps={steps.map(({ isDone }, n) => (n === at && !isOver ? 'now' : isDone ? 'done' : undefined))}
+      />
       {step && <p>{[`${tellState(step)}.`, ...tellAwaited(step, now)].join(' ')}</p>}
-      {mine.length > 0 && <p>{`${say('bulan.giliran')}: ${mine.join(', ')}.`}</p>}
-      <a href={BULAN_SECTION.path}>{say('bulan.buka')}</a>
-    </section>
+      {mine.length > 0 && (
+        <p>
+          <b>{`${say('bulan.giliran')}:`}</b> {`${mine.join(', ')}.`}
+        </p>
+      )}
+    </a>
   )
 }

@@ -3,6 +3,8 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { findOwnVillageIn } from '../../../platform/db/installation/installation-store.ts'
 import type { Shown } from '../../../platform/http/add-page.ts'
 import { say } from '../../../platform/lib/language.ts'
+import { EmptyState, OfficeCard } from '../../../platform/web/office/card.tsx'
+import { PageHeading } from '../../../platform/web/office/page-heading.tsx'
 import { formatDay } from '../../../core/periode/clock.ts'
 import { villagePostOf } from '../../../core/petugas/village-preset.ts'
 import { listInbox } from '../../../administration/tugas/inbox.ts'
@@ -37,10 +39,7 @@ export async function showVillageHome(
   const backup = isOperator ? await readBackupState(act) : null
   const body = (
     <>
-      <div class="row">
-        <h1>{frame.place}</h1>
-        <span class="dim">{formatDay(act.now)}</span>
-      </div>
+      <PageHeading title={frame.place} lead={formatDay(act.now)} />
       {sick > 0 && (
         <p class="card problem">
           <a href="/petugas/usulan/recordTyping">{say('register_desa.usulan.sakit', { jumlah: sick })}</a>
@@ -52,20 +51,27 @@ export async function showVillageHome(
         href={`/petugas/panduan/${VILLAGE_GUIDE}`}
       />
       {backup && backup.reasons.length > 0 && <BackupCard {...backup} />}
-      <section class="card">
-        <h2>{say('kotak_tugas')}</h2>
-        {roles.every((one) => one.tasks.length === 0) && <p>{say('register_desa.tanpa_tugas')}</p>}
-        {roles.map((one) => (
-          <form method="post" action="/petugas/peran">
-            <TaskButtons peran={one.peran} rows={one.rows.flatMap(splitByReason)} now={act.now} />
-          </form>
-        ))}
-        {more && <a href="/petugas/tugas">{say('register_desa.semua_tugas')}</a>}
-      </section>
-      {steps.map((step, n) => (
-        <Step {...step} number={n + 1} hasButton={isOperator} />
-      ))}
-      {backup?.reasons.length === 0 && <BackupCard {...backup} />}
+      <div class="split">
+        <div>
+          <OfficeCard
+            title={say('kotak_tugas')}
+            aside={more && <a href="/petugas/tugas">{say('register_desa.semua_tugas')}</a>}
+          >
+            {roles.every((one) => one.tasks.length === 0) && (
+              <EmptyState icon="check" title={say('register_desa.tanpa_tugas')} />
+            )}
+            {roles.map((one) => (
+              <TaskButtons peran={one.peran} rows={one.rows.flatMap(splitByReason)} now={act.now} />
+            ))}
+          </OfficeCard>
+          {backup?.reasons.length === 0 && <BackupCard {...backup} />}
+        </div>
+        <ol class="card village-steps">
+          {steps.map((step, n) => (
+            <Step {...step} number={n + 1} hasButton={isOperator} />
+          ))}
+        </ol>
+      </div>
     </>
   )
   return { title: say('menu.beranda'), body }
@@ -79,7 +85,7 @@ function splitByReason(row: InboxRow): InboxRow[] {
 function Step(props: VillageStep & { number: number; hasButton: boolean }): VNode {
   const { title, state, button, number, hasButton } = props
   return (
-    <section class="card">
+    <li>
       <div class="row">
         <h2>{`${number}. ${title}`}</h2>
         {hasButton && (
@@ -88,7 +94,7 @@ function Step(props: VillageStep & { number: number; hasButton: boolean }): VNod
           </a>
         )}
       </div>
-      <p>{state}</p>
-    </section>
+      <p class="dim">{state}</p>
+    </li>
   )
 }

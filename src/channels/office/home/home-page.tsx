@@ -1,5 +1,7 @@
 import type { VNode } from 'preact'
 import { say } from '../../../platform/lib/language.ts'
+import { MenuButton } from '../../../platform/web/office/menu-button.tsx'
+import { PageHeading } from '../../../platform/web/office/page-heading.tsx'
 import { HomeFigures, type OwnFigures } from '../../../measures/indikator/pages/home-figures.tsx'
 import type { Frame } from '../frame/frame.tsx'
 import type { MenuLink } from '../../../core/perkara/office/pages.ts'
@@ -13,7 +15,7 @@ import type { LateRow } from '../../../administration/tugas/late-work.ts'
 import type { StoredTotals } from '../../../measures/bnba/stored-totals.ts'
 import { formatDay } from '../../../core/periode/clock.ts'
 import type { PaidTile } from '../../../benefits/pembayaran/public.ts'
-import { Tiles, LeftBehind } from './totals-cards.tsx'
+import { HomeTiles, LeftBehind } from './totals-cards.tsx'
 import { OwnWork, LateWork, Opportunities } from '../../../administration/tugas/pages/work-cards.tsx'
 import { SetupCard } from '../kantor/setup-card.tsx'
 import type { SetupProps } from '../../../administration/kantor/read-setup.ts'
@@ -51,25 +53,25 @@ export function HomePage(props: HomePageProps): VNode {
   const { frame, setup, work, late, month, totals, place, starts, figures, machine, now } = props
   const { peran } = frame.officer
   const urgent = setup ? undefined : findMostUrgent(work)
-  const buttons = [
-    ...(urgent ? [{ href: urgent.href, text: say('mulai_mendesak') }] : []),
-    ...(WALKERS.includes(peran) ? [{ href: '/petugas/lapangan/', text: say('aplikasi_lapangan') }] : []),
-  ]
   return (
-    <>
-      <div class="row">
-        <h1>{props.title}</h1>
-        <span class="dim">{formatDay(now)}</span>
-        {buttons.map(({ href, text }, n) => (
-          <a class={n === 0 ? 'button last' : 'button quiet'} href={href}>
-            {text}
+    <div class="home">
+      <PageHeading title={props.title} lead={formatDay(now)}>
+        {WALKERS.includes(peran) && (
+          <a class={urgent ? 'button quiet' : 'button'} href="/petugas/lapangan/">
+            {say('aplikasi_lapangan')}
           </a>
-        ))}
-      </div>
+        )}
+        <MenuButton title={say('mulai_baru')} icon="plus" links={starts} />
+        {urgent && (
+          <a class="button" href={urgent.href}>
+            {say('mulai_mendesak')}
+          </a>
+        )}
+      </PageHeading>
       {setup && <SetupCard {...setup} />}
       <MachineCard lines={machine} isFaults />
       {place && <PlaceTiles {...place} />}
-      {totals && !place && <Tiles {...totals} paid={props.paid} />}
+      {totals && !place && <HomeTiles {...totals} paid={props.paid} />}
       <div class="two">
         <div>
           {(props.roles.length === 0 || listInbox(work).length > 0) && (
@@ -79,32 +81,16 @@ export function HomePage(props: HomePageProps): VNode {
             <OtherRoleWork {...one} now={now} />
           ))}
           <LateWork rows={late} now={now} />
-          <Opportunities matters={work} wilayah={props.wilayah} />
           <MachineCard lines={machine} />
         </div>
         <div>
           {month && !setup && <MonthCard {...month} />}
           {totals && <LeftBehind {...totals} />}
-          {starts.length > 0 && <Starts starts={starts} />}
+          <Opportunities matters={work} wilayah={props.wilayah} />
         </div>
       </div>
       {place && <DistrictTable {...place} wilayah={props.wilayah} />}
       {figures && <HomeFigures {...figures} />}
-    </>
-  )
-}
-
-function Starts({ starts }: Pick<HomePageProps, 'starts'>) {
-  return (
-    <section class="card">
-      <h2>{say('mulai_baru')}</h2>
-      <ul class="chips">
-        {starts.map(({ href, text }) => (
-          <li>
-            <a href={href}>{text}</a>
-          </li>
-        ))}
-      </ul>
-    </section>
+    </div>
   )
 }

@@ -3,9 +3,8 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { bahasaShown, say } from '../../../platform/lib/language.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
 import { formatAngka } from '../../../platform/lib/words/format.ts'
-import { formatAidBasis, hasAidGaps } from '../../../core/kepesertaan/say-aid-lists.ts'
+import { FigureTiles } from '../../../platform/web/office/tile.tsx'
 import { hrefOf as hrefOfQueue } from '../../../core/perkara/queue/queue-address.ts'
-import { formatMinute } from '../../../core/periode/clock.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import { hrefOf } from '../../../measures/bnba/pages/address.ts'
 import {
@@ -16,7 +15,7 @@ import {
   WAITING_TOTAL,
 } from '../../../measures/bnba/place-figures.ts'
 import type { StoredTotals } from '../../../measures/bnba/stored-totals.ts'
-import { sayUnknownTotal, TotalTile } from './totals-cards.tsx'
+import { sayUnknownTotal, TotalsBasis, TotalTile } from './totals-cards.tsx'
 
 export interface PlaceFigures extends StoredTotals {
   /** Families with an open proposal. */
@@ -43,7 +42,7 @@ export async function readPlaceFigures(act: Act, totals: StoredTotals): Promise<
 /** Who receives, who is poor and gets nothing, who waits, and who was not paid. */
 export function PlaceTiles({ totals, waiting, districts }: PlaceFigures): VNode {
   return (
-    <div class="tiles">
+    <FigureTiles>
       {PLACE_FIGURES.map((key) => {
         const count = totals.get(key)
         const list = count ? hrefOf(count.filter) : hrefOfQueue('usulan', { bagian: 'semua' })
@@ -55,12 +54,12 @@ export function PlaceTiles({ totals, waiting, districts }: PlaceFigures): VNode 
           />
         )
       })}
-    </div>
+    </FigureTiles>
   )
 }
 
 export function DistrictTable(props: PlaceFigures & { wilayah: WilayahList }): VNode | null {
-  const { totals, districts, dihitung, wilayah } = props
+  const { totals, districts, wilayah } = props
   if (!districts) return null
   const title = say('beranda.per_kecamatan')
   const byName = districts.toSorted((a, b) => wilayah.nama(a.kode).localeCompare(wilayah.nama(b.kode)))
@@ -95,8 +94,7 @@ export function DistrictTable(props: PlaceFigures & { wilayah: WilayahList }): V
           </tbody>
         </table>
       </div>
-      {hasAidGaps(props.aid, dihitung) && <p class="hint">{formatAidBasis(props.aid)}</p>}
-      <span class="hint">{say('beranda.dihitung', { kapan: formatMinute(dihitung) })}</span>
+      <TotalsBasis {...props} />
     </section>
   )
 }

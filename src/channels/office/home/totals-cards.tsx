@@ -1,5 +1,8 @@
 import type { VNode } from 'preact'
 import { say, bahasaShown } from '../../../platform/lib/language.ts'
+import { OfficeCard } from '../../../platform/web/office/card.tsx'
+import { ListRow, RowList } from '../../../platform/web/office/row.tsx'
+import { FigureTile, FigureTiles } from '../../../platform/web/office/tile.tsx'
 import { formatAidBasis, hasAidGaps } from '../../../core/kepesertaan/say-aid-lists.ts'
 import type { StoredCount, StoredTotals } from '../../../measures/bnba/stored-totals.ts'
 import { formatAngka } from '../../../platform/lib/words/format.ts'
@@ -11,24 +14,25 @@ const TILES: readonly string[] = ['terdaftar', 'penerima', 'gagal_bayar', 'termi
 const PEOPLE: readonly string[] = ['orang', 'penduduk']
 
 /** How many families are listed, helped, and not helped. Each number leads to its list. */
-export function Tiles({ totals, paid }: StoredTotals & { paid: PaidTile | null }): VNode {
+export function HomeTiles({ totals, paid }: StoredTotals & { paid: PaidTile | null }): VNode {
   const people = Object.fromEntries(
     PEOPLE.map((key) => [key, formatAngka(bahasaShown(), totals.get(key)?.total ?? 0)]),
   )
   return (
-    <div class="tiles">
+    <FigureTiles>
       {TILES.map((key) => {
         const count = totals.get(key)
         return count && <TotalTile name={key} href={hrefOf(count.filter)} count={count} people={people} />
       })}
       {paid && (
-        <div class="card">
-          <a href={paid.href}>{paid.title}</a>
-          <b>{paid.value}</b>
-          <span class="hint">{say('buku.menurut_laporan')}</span>
-        </div>
+        <FigureTile
+          href={paid.href}
+          label={paid.title}
+          value={paid.value}
+          hint={say('buku.menurut_laporan')}
+        />
       )}
-    </div>
+    </FigureTiles>
   )
 }
 
@@ -41,38 +45,47 @@ export function TotalTile(props: {
   people?: Readonly<Record<string, string>>
 }): VNode {
   const { name, href, count, people } = props
+  const unknown = sayUnknownTotal(count)
   return (
-    <div class="card">
-      <a href={href}>{say(`beranda.${name}`)}</a>
-      <b>
-        {sayUnknownTotal(count) ??
-          say('beranda.keluarga', { jumlah: formatAngka(bahasaShown(), count.total) })}
-      </b>
-      <span class="hint">{say(`beranda.${name}.petunjuk`, people)}</span>
-    </div>
+    <FigureTile
+      href={href}
+      label={say(`beranda.${name}`)}
+      value={unknown ?? say('beranda.keluarga', { jumlah: count.total })}
+      isWords={unknown !== null}
+      hint={say(`beranda.${name}.petunjuk`, people)}
+    />
   )
 }
 
 export function LeftBehind({ totals, dihitung, aid }: StoredTotals): VNode {
   const lists = [...totals].filter(([key]) => !TILES.includes(key) && !PEOPLE.includes(key))
   return (
-    <section class="card">
-      <h2>{say('bnba.kelompok.tertinggal')}</h2>
-      <table>
-        <tbody>
-          {lists.map(([key, count]) => (
-            <tr>
-              <td>
-                <a href={hrefOf(count.filter)}>{say(`bnba.siap.${key}`)}</a>
-              </td>
-              <td class="n">{sayUnknownTotal(count) ?? formatAngka(bahasaShown(), count.total)}</td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
-      {hasAidGaps(aid, dihitung) && <p class="hint">{formatAidBasis(aid)}</p>}
-      <span class="hint">{say('beranda.dihitung', { kapan: formatMinute(dihitung) })}</span>
-    </section>
+    <OfficeCard title={say('bnba.kelompok.tertinggal')} id="tertinggal">
+      <RowList>
+        {lists.map(([key, count]) => (
+          <ListRow
+            href={hrefOf(count.filter)}
+            title={say(`bnba.siap.${key}`)}
+            end={sayUnknownTotal(count) ?? <b>{formatAngka(bahasaShown(), count.total)}</b>}
+          />
+        ))}
+      </RowList>
+      <TotalsBasis dihitung={dihitung} aid={aid} />
+    </OfficeCard>
+  )
+}
+
+/** When the totals were counted. Where a list of recipients is missing or old, a tag says so and opens the details. */
+export function TotalsBasis({ dihitung, aid }: Pick<StoredTotals, 'dihitung' | 'aid'>): VNode {
+  const counted = say('beranda.dihitung', { kapan: formatMinute(dihitung) })
+  if (!hasAidGaps(aid, dihitung)) return <span class="hint">{counted}</span>
+  return (
+    <details class="hint">
+      <summary>
+        <span class="tag warn">{say('beranda.belum_lengkap')}</span>
+      </summary>
+      <p>{`${formatAidBasis(aid)} ${counted}`}</p>
+    </details>
   )
 }
 

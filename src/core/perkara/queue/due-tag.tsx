@@ -8,5 +8,6 @@ export function Due({ tenggat, now }: { tenggat: Date; now: Date }) {
   const hari = daysUntil(now, lastOf(tenggat))
   if (hari < 0) return <span class="tag bad">{say('terlambat', { hari: -hari })}</span>
   if (isLate({ due: tenggat }, now)) return <span class="tag bad">{say('pertolongan.terlambat')}</span>
-  return hari === 0 ? <span class="tag warn">{say('hari_ini')}</span> : say('hari_lagi', { hari })
+  if (hari === 0) return <span class="tag warn">{say('hari_ini')}</span>
+  return <span class="tag">{say('hari_lagi', { hari })}</span>
 }
