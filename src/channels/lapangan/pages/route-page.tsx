@@ -1,5 +1,6 @@
 import { say } from '../../../platform/lib/language.ts'
 import { kodeOf } from '../../../platform/lib/uuid.ts'
+import { MenuButton } from '../../../platform/web/office/menu-button.tsx'
 import type { VisitVillage } from '../../../benefits/verifikasi/public.ts'
 import { formatFamilies } from '../../../core/perkara/bundle.ts'
 import type { Shown } from '../../../platform/http/add-page.ts'
@@ -35,6 +36,7 @@ export function showRoute(props: RoutePageProps): Shown {
     <>
       <div class="row">
         <h1>{say('rute')}</h1>
+        {!isSheet && !isInterview && <Maps tasks={tasks} />}
         {!isSheet && tasks.length > 0 && <a href={`/petugas/rute?${sheet}`}>{say('rute.lembar')}</a>}
         {!isSheet && <a href="/petugas/lapangan/">{say('aplikasi_lapangan')}</a>}
         {!isSheet && <a href={INBOX}>{say('noun.kiriman')}</a>}
@@ -47,33 +49,34 @@ export function showRoute(props: RoutePageProps): Shown {
       )}
       {previous !== undefined && <Saved terima_id={previous} />}
       {!isSheet && own.length > 1 && <Villages own={own} desa={desa} />}
-      {!isSheet && !isInterview && <Maps tasks={tasks} />}
       {!isSheet && <Proposing tasks={proposing} />}
       {tasks.length + sealed.length === 0 && <p>{say('antrean_kosong')}</p>}
-      {tasks.map((tugas) => (
-        <section class={isSheet ? 'card sheet' : 'card visit'}>
-          <h2>
-            {tugas.judul} {isSheet && <span class="dim">{kodeOf(tugas.tugas_id)}</span>}
-          </h2>
-          <Whereabouts tugas={tugas} />
-          {isSheet ? (
-            <Sheet tugas={tugas} />
-          ) : (
-            <a class="button" href={`/petugas/rute/${tugas.tugas_id}`}>
+      <div class={isSheet ? undefined : 'visits'}>
+        {tasks.map((tugas, at) => (
+          <section class={isSheet ? 'card sheet' : 'card visit'}>
+            <h2>
+              {tugas.judul} {isSheet && <span class="dim">{kodeOf(tugas.tugas_id)}</span>}
+            </h2>
+            <Whereabouts tugas={tugas} />
+            {isSheet ? (
+              <Sheet tugas={tugas} />
+            ) : (
+              <a class={at === 0 ? 'button' : 'button quiet'} href={`/petugas/rute/${tugas.tugas_id}`}>
+                {say('rute.catat')}
+              </a>
+            )}
+          </section>
+        ))}
+        {sealed.map((perkara_id) => (
+          <section class="card visit">
+            <h2>{kodeOf(perkara_id)}</h2>
+            <p>{say('rute.tersegel')}</p>
+            <a class="button quiet" href={`/petugas/kasus/${perkara_id}`}>
               {say('rute.catat')}
             </a>
-          )}
-        </section>
-      ))}
-      {sealed.map((perkara_id) => (
-        <section class="card visit">
-          <h2>{kodeOf(perkara_id)}</h2>
-          <p>{say('rute.tersegel')}</p>
-          <a class="button" href={`/petugas/kasus/${perkara_id}`}>
-            {say('rute.catat')}
-          </a>
-        </section>
-      ))}
+          </section>
+        ))}
+      </div>
     </>
   )
   return { title: say('rute'), body }
@@ -135,14 +138,11 @@ function Proposing({ tasks }: Pick<RoutePageProps, 'tasks'>) {
 function Maps({ tasks }: Pick<RoutePageProps, 'tasks'>) {
   const families = tasks.filter(({ anggota }) => anggota.length > 0)
   const villages = new Map(families.map(({ sasaran, wilayah }) => [sasaran.kode_wilayah, wilayah]))
-  if (villages.size === 0) return null
-  return (
-    <p class="row">
-      {[...villages].map(([kode, desa]) => (
-        <a href={`/petugas/peta/${kode}`}>{say('peta.desa', { desa })}</a>
-      ))}
-    </p>
-  )
+  const links = [...villages].map(([kode, desa]) => ({
+    href: `/petugas/peta/${kode}`,
+    text: say('peta.desa', { desa }),
+  }))
+  return <MenuButton title={say('rute.peta')} icon="map-pin" links={links} />
 }
 
 function Villages({ own, desa }: Pick<RoutePageProps, 'own' | 'desa'>) {

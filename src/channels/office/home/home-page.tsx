@@ -63,7 +63,7 @@ export function HomePage(props: HomePageProps): VNode {
         )}
         <MenuButton title={say('mulai_baru')} icon="plus" links={starts} />
         {urgent && (
-          <a class="button" href={urgent.href}>
+          <a class="button most-urgent" href={urgent.href}>
             {say('mulai_mendesak')}
           </a>
         )}
@@ -82,6 +82,7 @@ export function HomePage(props: HomePageProps): VNode {
           ))}
           <LateWork rows={late} now={now} />
           <MachineCard lines={machine} />
+          {place && <DistrictTable {...place} wilayah={props.wilayah} />}
         </div>
         <div>
           {month && !setup && <MonthCard {...month} />}
@@ -89,8 +90,7 @@ export function HomePage(props: HomePageProps): VNode {
           <Opportunities matters={work} wilayah={props.wilayah} />
         </div>
       </div>
-      {place && <DistrictTable {...place} wilayah={props.wilayah} />}
-      {figures && <HomeFigures {...figures} />}
+      {figures && <HomeFigures {...figures} isBrief />}
     </div>
   )
 }

@@ -41,8 +41,9 @@ export async function findOwnFigures(act: Act, wilayah: WilayahList): Promise<Ow
   return { kode, nama, periode, all, inside, changes, hasLists, nameOf: (one) => wilayah.nama(one) }
 }
 
-/** The same figures as the public sees; here each one leads to the cases behind it. */
-export function HomeFigures({ kode, nama, periode, all, inside, changes, hasLists, nameOf }: OwnFigures) {
+/** The same figures as the public sees; here each one leads to the cases behind it. `isBrief`: only who is left behind. */
+export function HomeFigures(props: OwnFigures & { isBrief?: boolean }) {
+  const { kode, nama, periode, all, inside, changes, hasLists, nameOf, isBrief } = props
   const bahasa = bahasaShown()
   const { angka } = wordsIn(bahasa)
   if (periode === null)
@@ -57,8 +58,8 @@ export function HomeFigures({ kode, nama, periode, all, inside, changes, hasList
   const shown = { bahasa, periode, all, hrefOf }
   const placeHref = (one: string) => addressOf(bahasa, `/angka/${periode}${one && `/${one}`}`)
   const triwulan = triwulanOf(periode)
-  return (
-    <Figures>
+  const coverage = (
+    <>
       <p class="ukuran__tempat">{`${nama} · ${formatPeriode(bahasa, periode)}`}</p>
       <CakupanSection {...shown}>
         {hasLists && <a href={exactPath(kode)}>{say('angka.persis')}</a>}{' '}
@@ -66,6 +67,20 @@ export function HomeFigures({ kode, nama, periode, all, inside, changes, hasList
           {angka.cakupan.rinci}
         </a>
       </CakupanSection>
+    </>
+  )
+  if (isBrief)
+    return (
+      <div class="card">
+        <Figures>{coverage}</Figures>
+        <a class="plain" href="/petugas/angka">
+          {say('menu.angka')}
+        </a>
+      </div>
+    )
+  return (
+    <Figures>
+      {coverage}
       <CorongSection {...shown} />
       <LimaT {...shown} changes={changes} />
       <Regions {...shown} kode={kode} inside={inside} nameOf={nameOf} placeHref={placeHref} />
