@@ -241,7 +241,7 @@ test('the inbox offers the paper forms that begin a case, and the menu marks the
   assert.deepEqual(await papers('/petugas/tugas'), ['sanggahan', 'keberatan'])
   assert.deepEqual(await papers('/petugas/tugas?jenis=keberatan'), ['keberatan'])
   const form = await read('kepala_opd', '/petugas/pengesahan/freezeBatch')
-  assert.match(form, /<a href="\/petugas\/bulan" aria-current="true">Bulan ini/)
+  assert.match(form, /<a href="\/petugas\/bulan" aria-current="true"><svg.*?<\/svg>Bulan ini/)
   assert.equal(navOf(form).length, 7)
 })
 

@@ -28,7 +28,7 @@ test('the address chooses the language, the browser keeps it, and the switch lea
   const before = await open('budi', '', '/petugas/tugas?jenis=usulan&urut=desa')
   assert.match(
     before.body,
-    /<html lang="id".*href="\/en\/petugas\/tugas\?jenis=usulan&amp;urut=desa"[^>]* lang="en"[^>]*>English</,
+    /<html lang="id".*href="\/en\/petugas\/tugas\?jenis=usulan&amp;urut=desa"[^>]* lang="en"[^>]*><svg.*?<\/svg>English</,
   )
   const { headers } = await open('budi', '', '/en/petugas/tugas?jenis=usulan&urut=desa')
   assert.equal(headers.location, '/petugas/tugas?jenis=usulan&urut=desa')

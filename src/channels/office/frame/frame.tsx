@@ -252,6 +252,9 @@ function Who({ officer: { nama = '', peran, roles = [] }, place, post }: Frame) 
   )
 }
 
+/** So many entries fit the bar at the bottom of a telephone. A longer menu stands at the top. */
+const MOST_IN_BAR = 7
+
 /** The entries, and on a page of an entry its other pages. */
 function Menu({ menu, path }: Frame) {
   // a family's page belongs with those of its people
@@ -259,7 +262,7 @@ function Menu({ menu, path }: Frame) {
   const task = menu.find(({ href, pages }) => href === path || pages.some((one) => one === page))
   const hasSisters = task !== undefined && task.pages.length > 1 && page?.href === path
   return (
-    <div class="side">
+    <div class={menu.length > MOST_IN_BAR ? 'side' : 'side bar'}>
       <nav class="menu" aria-label={say('menu')}>
         <Links links={menu} current={task} path={path} />
       </nav>

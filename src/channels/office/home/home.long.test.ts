@@ -46,7 +46,7 @@ test('every kind and status that can wait for a role has a name: add kantor.peke
 test('waiting work has its name and counts families, not the names of its buttons', async () => {
   await createCase(regency, 'Pak Karta', 'usul_tidak_layak')
   const home = textOf(await readHome('hendra'), ' ')
-  assert.match(home, /Persetujuan kedua Periksa penolakan usulan 1 /)
+  assert.match(home, /Periksa penolakan usulan · 1 Persetujuan kedua /)
   assert.doesNotMatch(home, /Penegasan kedua|Gabungkan/)
 })
 

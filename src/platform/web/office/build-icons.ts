@@ -13,7 +13,9 @@ export function buildIcons(names: readonly string[]): Record<string, string> {
 
 function readShapes(name: string): string {
   const svg = readFileSync(new URL(import.meta.resolve(`lucide-static/icons/${name}.svg`)), 'utf8')
-  return (svg.match(/<\w+ [^>]*\/>/g) ?? []).join('')
+  return [...svg.matchAll(/<(\w+) ([^>]*?) ?\/>/g)]
+    .map(([, tag, rest]) => `<${tag} ${rest}></${tag}>`)
+    .join('')
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
