@@ -31,7 +31,7 @@ export async function* walkTour(browser: Browser, address: string, walk: Walk): 
   yield page
 
   await goOn(page, bahasa, 'kunjungan', 'Dedi Kurniawan')
-  assert.equal(await page.locator('main h1').innerText(), nama)
+  assert.equal(await page.locator('main .whose').innerText(), nama)
   assert.ok((await read(page)).includes(textOf(bahasa, 'kantor.arahan.isyarat')))
   if (bahasa === 'id') {
     await click(page, 'main a.button[href^="/petugas/rute/"]')
@@ -45,7 +45,7 @@ export async function* walkTour(browser: Browser, address: string, walk: Walk): 
   yield page
 
   await goOn(page, bahasa, 'verifikasi', 'Yusuf Hidayat')
-  assert.equal(await page.locator('main h1').innerText(), nama)
+  assert.equal(await page.locator('main .whose').innerText(), nama)
   if (eligible) {
     await decide(page, 'verifyUsulan.layak')
     await page.goto(address + addressOf(bahasa, '/kasus'))

@@ -178,7 +178,7 @@ for (const [door, propose] of Object.entries(DOORS))
     assert.equal((await caseFor('rina', perkara_id)).statusCode, 404)
     assert.match(
       (await caseFor('budi', perkara_id)).body,
-      /<h1[^]{0,80}Kak Melur[^]*Nama di KTP[^]{0,80}Sutarmi/,
+      /<h1[^]{0,260}Kak Melur[^]*Nama di KTP[^]{0,80}Sutarmi/,
     )
     assert.equal(
       (await act(regency, 'sistem', (a) => findFakta(a, individu_id))).nama_lengkap,

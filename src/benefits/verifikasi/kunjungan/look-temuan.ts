@@ -36,7 +36,7 @@ export async function lookTemuan(
     sections.push({
       title: `${sayJudul(isi.judul)}, ${formatTanggal(tanggal)}`,
       rows,
-      ...(temuan === all[0] && { lead: 'finding' }),
+      lead: temuan !== all[0] ? 'background' : isAdvised ? 'finding' : 'matter',
     })
   }
   return sections

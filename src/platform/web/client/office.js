@@ -158,7 +158,17 @@ async function load(link) {
   try {
     const page = await readPage(link.href)
     const newer = page.querySelector(`section[aria-label="${CSS.escape(ariaLabel)}"]`)
-    if (newer) section.replaceChildren(...newer.childNodes)
+    if (!newer) return
+    const fold = section.closest('.fold')
+    const gist = newer.closest('.fold')?.querySelector('.hint')
+    if (fold && !gist) {
+      // the answer shows a difference, which is never folded
+      fold.parentElement.remove()
+      document.querySelector('.evidence').prepend(newer)
+      return
+    }
+    if (fold) fold.querySelector('.hint').replaceWith(gist)
+    section.replaceChildren(...newer.childNodes)
   } catch {
     // the link stays, for another attempt
   }
