@@ -74,7 +74,7 @@ test('a verifikator decides twenty prepared cases with two keys each, and each i
   await page.click('main a.button')
   const seen: string[] = []
   for (let n = 0; n < names.length; n++) {
-    seen.push(await page.locator('h1').innerText())
+    seen.push(await page.locator('.whose').innerText())
     await press(page, '1', 'Enter')
   }
   assert.deepEqual(seen.toSorted(), names, 'saving opens the next case, until there is none')
@@ -88,7 +88,7 @@ test('a reason fills in a text for the person, which both officers may change; a
   await createCase(regency, 'Bu Wati', 'terverifikasi_lapangan')
   const page = await openAs('sri', `/petugas/kasus/${perkara_id}`)
   await press(page, 'j')
-  assert.equal(await page.locator('h1').innerText(), 'Bu Wati')
+  assert.equal(await page.locator('.whose').innerText(), 'Bu Wati')
   await press(page, 'j')
   await page.keyboard.press('2')
   const words = page.locator('textarea[name$=kata]')
@@ -141,7 +141,7 @@ test('without JavaScript a verifikator decides each case in its own way, and a s
     by.goto(`${base}/petugas/kasus/${ids.get(name)}`)
   await openCase('Ibu Layak')
   await save(page, 'verifyUsulan.layak')
-  assert.match(await page.locator('h1').innerText(), /^Ibu (Ragu|Kurang|Mampu)$/, 'the next case opens')
+  assert.match(await page.locator('.whose').innerText(), /^Ibu (Ragu|Kurang|Mampu)$/, 'the next case opens')
   await openCase('Ibu Ragu')
   await save(page, 'verifyUsulan.perlu_verifikasi_ulang')
   await openCase('Ibu Kurang')

@@ -39,6 +39,7 @@ export async function lookPbi(act: Act, perkara: Perkara): Promise<Look> {
     findWords(`permintaan_pbi.${isMoveReport(perkara) ? 'pindah' : perkara.jalur}`) ?? perkara.jalur
   const person: Section = {
     title: say('label.orangnya'),
+    lead: 'person',
     rows: [
       [say('lihat_pbi.diminta'), asked],
       ...(fakta.nama_pilihan ? [[say('lihat_lindung.nama_ktp'), fakta.nama_lengkap]] : []),
@@ -60,6 +61,7 @@ export async function lookPbi(act: Act, perkara: Perkara): Promise<Look> {
       ]),
       ...(await lookVerifikasi(act, pbi, perkara)),
     ],
+    needs: perkara.status === 'perlu_perbaikan' ? ['person'] : ['finding', 'criteria', 'change'],
     words: WORDS,
   }
 }

@@ -4,6 +4,7 @@ import { findChangedValues, lookHunian } from '../../records/individu/public.ts'
 import { openSubjectKeys } from '../../platform/keys/keys-store.ts'
 import { findWords, say, sayCode } from '../../platform/lib/language.ts'
 import { type Cell, type Section, type Tone, withLead } from '../../core/perkara/look.ts'
+import { formatDay } from '../../core/periode/clock.ts'
 import type { PerkaraRow } from '../../core/perkara/perkara-store.ts'
 import type { Kind } from '../../core/perkara/steps.ts'
 import { subjectOf } from '../../core/perkara/write-steps.ts'
@@ -29,6 +30,7 @@ interface Row {
   verifikasi_id: string
   jenis: string
   hasil: string
+  waktu: Date
   kunjungan: readonly Kunjungan[]
   oleh: string | null
   bukti_enc: Buffer | null
@@ -42,33 +44,43 @@ export async function lookVerifikasi(
   kind: Pick<Kind, 'subject'>,
   perkara: PerkaraRow,
 ): Promise<Section[]> {
-  const meetings = withLead('finding', await lookPertemuan(act, perkara))
+  const meetings = withLead('matter', await lookPertemuan(act, perkara))
   if (!DECIDERS.includes(act.actor.peran)) return meetings
   const { perkara_id, kode_kabkota } = perkara
   const { rows } = await sql<Row>`
-    select v.verifikasi_id, v.jenis, v.hasil, v.kunjungan, g.nama as oleh, v.bukti_enc, v.titik_enc, v.akurasi_m
+    select v.verifikasi_id, v.jenis, v.hasil, v.waktu, v.kunjungan, g.nama as oleh, v.bukti_enc, v.titik_enc, v.akurasi_m
     from verifikasi v left join petugas g on g.petugas_id = v.petugas_id
     where v.perkara_id = ${perkara_id} and v.kode_kabkota = ${kode_kabkota} and ${verifikasiStandsSql('v', act.tx)}
     order by v.waktu desc`.execute(act.tx)
   const subject = subjectOf(kind, perkara)
   const key = (await openSubjectKeys(act, [subject])).get(subject)
-  const looks = rows.map(({ verifikasi_id, jenis, hasil, kunjungan, oleh, akurasi_m, ...sealed }) => {
-    const [bukti, titik] = (['bukti_enc', 'titik_enc'] as const).map((column) => {
-      const text = sealed[column]
-      return key && text
-        ? act.keystore.decryptField(key, { table: 'verifikasi', column, id: verifikasi_id }, text)
-        : ''
-    })
-    const visits = kunjungan.map(({ tanggal, cara }) => [say(`cara.${cara}`), tanggal])
-    const said: Cell[][] = [
-      [say('lihat_verifikasi.hasil'), { text: '', tag: sayCode(hasil), tone: TONES[hasil] ?? 'info' }],
-      ...(oleh ? [[say('label.oleh'), oleh]] : []),
-      ...visits,
-      ...(bukti ? [[say('label.bukti'), bukti]] : []),
-      ...(titik ? [[say('label.di_sekitar'), createPositionCell(readPosition(titik, akurasi_m))]] : []),
-    ]
-    return { title: findWords(`jenis_verifikasi.${jenis}`) ?? jenis, rows: said }
-  })
+  const looks = rows.map(
+    ({ verifikasi_id, jenis, hasil, waktu, kunjungan, oleh, akurasi_m, ...sealed }, n): Section => {
+      const [bukti, titik] = (['bukti_enc', 'titik_enc'] as const).map((column) => {
+        const text = sealed[column]
+        return key && text
+          ? act.keystore.decryptField(key, { table: 'verifikasi', column, id: verifikasi_id }, text)
+          : ''
+      })
+      const visits = kunjungan.map(({ tanggal, cara }) => [say(`cara.${cara}`), tanggal])
+      const said: Cell[][] = [
+        [say('lihat_verifikasi.hasil'), { text: '', tag: sayCode(hasil), tone: TONES[hasil] ?? 'info' }],
+        ...(oleh ? [[say('label.oleh'), oleh]] : []),
+        ...visits,
+        ...(bukti ? [[say('label.bukti'), bukti]] : []),
+        ...(titik ? [[say('label.di_sekitar'), createPositionCell(readPosition(titik, akurasi_m))]] : []),
+      ]
+      const isOutdated = hasil === 'layak' && n > 0
+      return {
+        title: findWords(`jenis_verifikasi.${jenis}`) ?? jenis,
+        lead: isOutdated ? 'background' : 'finding',
+        gist: [sayCode(hasil), say('lihat_verifikasi.dicatat', { kapan: formatDay(waktu) }), oleh]
+          .filter(Boolean)
+          .join(' · '),
+        rows: said,
+      }
+    },
+  )
   const beda = (await findDissent(act, [perkara])).get(perkara_id) ?? []
   const meeting = {
     title: say('lihat_verifikasi.beda_musyawarah'),
@@ -79,7 +91,7 @@ export async function lookVerifikasi(
     ...withLead('matter', await lookDisabilities(act, perkara)),
     ...withLead('finding', beda.length > 0 ? [...looks, meeting] : looks),
     ...(await lookHunian(act, perkara)),
-    ...(await lookRecorded(act, perkara)),
+    ...withLead('change', await lookRecorded(act, perkara)),
   ]
 }
 

@@ -22,15 +22,19 @@ export interface Section {
   isFolded?: true
   /** Its cells are sentences: on a telephone they stand below each other, however few its columns. */
   isWordy?: true
-  /** On a case's page it stands above the others: `matter` before the photographs, `criteria` and then `finding` after them. In a file's preview, above the sheet. */
+  /** On a case's page, what it is about: see `Look.needs`. In a file's preview, it stands above the sheet. */
   lead?: Lead
+  /** What it says while a case's page folds it. Without one, the page takes its first rows. */
+  gist?: string
   /** It repeats a file's rows. This becomes of it on a page that shows the whole sheet. */
   besideSheet?: 'omitted' | 'folded'
   /** A map above the rows. It says nothing that they do not. */
   peta?: PetaView
 }
 
-export type Lead = 'matter' | 'criteria' | 'finding'
+/** `matter` stands first and never folds. `change`: what a decision would change in the register. */
+export type Lead =
+  'matter' | 'identity' | 'person' | 'said' | 'criteria' | 'finding' | 'change' | 'family' | 'background'
 
 /** Those that have a place already keep it. */
 export function withLead(lead: Lead, sections: readonly Section[]): Section[] {
@@ -73,6 +77,10 @@ export type Cell =
     }
 export type Tone = 'good' | 'warn' | 'bad' | 'info'
 
+export function isWarningCell(cell: Cell): boolean {
+  return typeof cell === 'object' && (cell.tone === 'warn' || cell.tone === 'bad')
+}
+
 /** What was said about who a person is. Unknown facts are null. */
 export interface Identity {
   nik: string | null
@@ -90,6 +98,11 @@ export interface Look {
   /** What a case asks for, in a few words beside the heading. */
   asked?: string
   sections: readonly Section[]
+  /**
+   * The sections that the case's task needs, in this order; by default all but `family` and `background`. The others fold to one line,
+   * unless they mark something or have no `lead`.
+   */
+  needs?: readonly Lead[]
   /** What waits for a second officer after the act. */
   cards?: readonly Card[]
   /** The pages of cards before and after this one. */

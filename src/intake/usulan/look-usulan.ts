@@ -172,6 +172,8 @@ function tellPerson(
   ]
   return {
     title: say('label.orangnya'),
+    lead: listed === null && kembaran === null ? 'person' : 'matter',
+    gist: [fakta.alamat, fakta.telepon].filter(Boolean).join(' · '),
     rows: [
       [say('label.diusulkan'), asked],
       ...(listed === null

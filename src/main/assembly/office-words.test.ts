@@ -62,6 +62,27 @@ test('every act, result, field, option, status and role has a text', () => {
   assert.deepEqual([...new Set(keys)].filter((key) => findWords(key) === undefined).toSorted(), [])
 })
 
+test('every act that an open case waits for has its question, as <name>.tanya', () => {
+  const awaited = kinds.flatMap(({ kind, acts }) =>
+    acts.filter(({ tindakan, through, aside }) =>
+      kind.steps.some(
+        (step) =>
+          step.tindakan === tindakan &&
+          step.dari in kind.tempo &&
+          isByOfficer(step.peran) &&
+          !through &&
+          (!aside || step.peran_kedua !== ''),
+      ),
+    ),
+  )
+  assert.ok(awaited.length > 50)
+  const keys = awaited.map(({ tindakan }) => `${tindakan}.tanya`)
+  assert.deepEqual(
+    keys.filter((key) => !findWords(key)?.endsWith('?')),
+    [],
+  )
+})
+
 /** Verbs that say what happens. "Simpan" alone does not. */
 const ORDERS =
   `Ajukan Akhiri Aktifkan Akui Alihkan Ambil Bagi Bagikan Bantu Batalkan Kunci Beri Buat Bubarkan Buka Cabut

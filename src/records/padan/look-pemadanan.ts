@@ -44,6 +44,7 @@ export async function lookPemadanan(act: Act, { individu_id, kode_kabkota }: Per
   return rows.map((row) => ({
     title: say('lihat_padan.catatan_sipil'),
     ...(row.status === 'meninggal' && { lead: 'matter' }),
+    ...(row.status === 'padan' && { lead: 'background' }),
     rows: [
       ...(row.sumber === TAKEN_BACK
         ? [[say('lihat_padan.jawaban'), say('lihat_padan.ditarik')]]

@@ -57,7 +57,7 @@ test('a case page has everything for a decision, and the person can read that it
   assert.equal(statusCode, 200)
   assert.equal(headers['cache-control'], 'no-store')
   const parts = {
-    person: /<h1>Bu Painem[\s\S]*1961/,
+    person: /<h1>Benarkah orang ini tidak layak\?<.*?>Bu Painem<[\s\S]*1961/,
     said: /Keterangan tambahan[\s\S]*Dinding sudah roboh\./,
     foto: /href="(\/petugas\/foto\/[0-9a-f-]{36})"><img src="\1\?kecil=ya" alt="Lihat"/,
     visit: /Datang ke rumah[\s\S]*Ditemui di rumah bersama ketua RT\./,
@@ -82,15 +82,41 @@ test('a case leads with its photograph and findings, and states each criterion a
     ])
   })
   const { body } = await ask('budi', 'GET', `/petugas/kasus/${perkara_id}`)
-  assert.match(body, /<img .*Lantai tanah.*Punya jamban sendiri.*<h2>Kunjungan.*<h2>Siapa orangnya/s)
-  assert.doesNotMatch(body, /Tidak punya|ditandai di bawah/)
+  assert.match(
+    body,
+    /<img .*<h2>Kunjungan.*Lantai tanah.*Punya jamban sendiri.*class="fold".*Siapa orangnya/s,
+  )
+  assert.doesNotMatch(body, /Tidak punya|type="radio"[^>]* checked/)
   assert.match(body, /Belum ditanyakan<.*?>Tempat tinggal(, [^,<]+){5}, Listrik</)
   assert.match(body, /class="to-decision" href="#([\w-]+)".*<form id="\1"/s)
   await testDb.setJam('2026-11-10T12:00:00+07:00')
   const card = { fakta: { tanggal_lahir: '1950-02-03' }, sumber: 'dokumen', tanggal_sumber: '2026-11-10' }
   await act(regency, 'sistem', (a) => changeIndividu(a, { individu_id: warga.individu_id, ...card }))
   const differing = await ask('budi', 'GET', `/petugas/kasus/${perkara_id}`)
-  assert.match(differing.body, /ditandai di bawah: Siapa orangnya.*<img /s)
+  assert.match(differing.body, /<h2>Siapa orangnya.*?<tbody><tr><td>Tanggal lahir.*<img /s)
+  assert.ok(!listFolded(differing.body).includes('Siapa orangnya'))
+})
+
+function listFolded(body: string): string[] {
+  return [...body.matchAll(/<details class="fold"><summary.*?<b>([^<:]+)/gs)].map(([, title = '']) => title)
+}
+
+test('a task opens on its question and folds what it does not need; who has no turn gets the name', async () => {
+  const { perkara_id } = await createCase(regency, 'Pak Atang', 'perlu_perbaikan')
+  const read = async (who: Parameters<typeof ask>[0]) =>
+    (await ask(who, 'GET', `/petugas/kasus/${perkara_id}`)).body
+  const body = await read('budi')
+  assert.match(body, /<h1>Apakah ini orang yang sama\?<.*?>Pak Atang<.*?Jatuh tempo/s)
+  assert.deepEqual(listFolded(body).toSorted(), [
+    'Keluarga',
+    'Kunjungan',
+    'Orangnya',
+    'Riwayat',
+    'Verifikasi',
+  ])
+  assert.match(body, /<b>Verifikasi<\/b> <span class="hint">layak · dicatat 10 Nov · /)
+  assert.match(await read('rina'), /<h1>Data mana yang keliru\?</)
+  assert.match(await read('hendra'), /<h1>Pak Atang</)
 })
 
 test('a form says "Bila keliru" only where its act can be undone, and warns where it is final', async () => {
@@ -110,7 +136,7 @@ test('the API returns the same data about a case as its page, and the possible s
     bagian: { title: string }[]
     langkah: { ke: string; masalah?: object }[]
   }>()
-  assert.doesNotMatch(answer.body, /"lead"/)
+  assert.doesNotMatch(answer.body, /"lead"|"gist"/)
   assert.equal(judul, 'Pak Slamet')
   assert.deepEqual(
     bagian.map(({ title }) => title),
@@ -166,6 +192,7 @@ test('somebody who is dead according to the registry: the village writes down wh
   )
   const { body } = await ask('rina', 'GET', `/petugas/kasus/${perkara_id}`)
   const [, url = ''] = /Tanya keluarganya[^]*?href="([^"]+)"/.exec(body) ?? []
+  assert.ok(!listFolded(body).includes('Catatan sipil'))
   assert.match((await ask('rina', 'GET', url)).body, /Orangnya masih hidup/)
 })
 

@@ -1,15 +1,14 @@
-import { bahasaShown, langOf, findWords, say } from '../../../platform/lib/language.ts'
+import { bahasaShown, findWords, say } from '../../../platform/lib/language.ts'
 import type { Shown } from '../../../platform/http/add-page.ts'
 import { Marked } from '../../../platform/web/in-language.tsx'
+import { FoldRow, RowList } from '../../../platform/web/office/row.tsx'
 import { PERAN_CARI } from '../../../core/petugas/petugas.ts'
-import { familyHref } from '../../../core/penduduk/keluarga/family-href.ts'
 import type { Pencatatan } from '../../../core/perkara/recorded/read-pencatatan.ts'
 import type { TakenStep } from '../../../core/perkara/read-steps.ts'
 import { formatTanggal } from '../../../platform/lib/words/format.ts'
 import { ACT_FORM, ActForm, type ActFormProps } from '../forms/act-form.tsx'
 import type { CaseView } from './case-store.ts'
-import { formatDay, formatDayAfter } from '../../../core/periode/clock.ts'
-import { lastOf } from '../../../core/periode/wib.ts'
+import { formatDay } from '../../../core/periode/clock.ts'
 import { FotoForm, FotoPart } from './foto-form.tsx'
 import type { Frame } from '../frame/frame.tsx'
 import { Again } from '../forms/again.tsx'
@@ -18,7 +17,8 @@ import { documentHref } from '../forms/case-cards.ts'
 import { formatWaiting, type Waiting } from '../../../core/perkara/queue/queue-store.ts'
 import { Saved } from '../queue/bundle-parts.tsx'
 import { FamilyCard, FamilyFields, type FamilyView } from './family-parts.tsx'
-import { Evidence } from './evidence.tsx'
+import { CaseHeading } from './case-heading.tsx'
+import { Evidence, FoldedEvidence } from './evidence.tsx'
 import { DEATH_STEPS, TAKE_BACK } from '../../../core/perkara/undo/standing.ts'
 import { ApprovalCard } from '../../../core/perkara/approval/approval-card.tsx'
 
@@ -33,6 +33,7 @@ interface CasePageProps extends Pick<ActFormProps, 'form' | 'peristiwa_id'> {
   /** The result of uploading a photo, or ''; null when this officer can't add photos here. */
   foto: string | null
   queue: CaseQueue
+  now: Date
 }
 
 /** The queue that the officer works through, with its filters, and how many wait there. */
@@ -54,13 +55,12 @@ const PREPARED = 'disiapkan'
 /** Steps whose words say what is missing. */
 const ASKS: readonly string[] = ['requestCompletion', 'returnRujukan']
 
-/** One case on one screen: the known data, and beside it the possible steps. */
+/** One case on one screen: its question, the evidence for it, and beside that the possible steps. */
 export function showCase(props: CasePageProps): Shown {
   const { frame, village, again, saved, queue, foto, form } = props
   // a form that comes back keeps all its steps, so that nothing typed is lost
   const view = again ? props.view : withoutElsewhere(props.view)
   const { perkara, title, look, steps, others } = view
-  const { status, tenggat, created_at } = perkara
   const last = steps.at(-1)
   const maySearch = PERAN_CARI.includes(frame.officer.peran) && !frame.officer.ditelaah
   const wish = last && ASKS.includes(last.tindakan) ? last.kata : null
@@ -68,27 +68,7 @@ export function showCase(props: CasePageProps): Shown {
   const content = (
     <>
       <QueueRow queue={queue} saved={saved} />
-      <div class="row">
-        <h1 lang={langOf(title)}>{title}</h1>
-        {look.asked && (
-          <b>
-            <Marked text={look.asked} />
-          </b>
-        )}
-        <span class="tag info">{say(`status.${status}`)}</span>
-        <span class="dim">
-          {[
-            village,
-            say('masuk_pada', { kapan: formatDay(created_at) }),
-            tenggat && say('jatuh_tempo', { kapan: formatDayAfter(lastOf(tenggat), created_at) }),
-          ]
-            .filter(Boolean)
-            .join('. ')}
-        </span>
-        {perkara.individu_id && look.sections.length > 0 && maySearch && (
-          <a href={familyHref(perkara.individu_id, 'diperiksa')}>{say('orang.buka')}</a>
-        )}
-      </div>
+      <CaseHeading view={props.view} village={village} mayOpen={maySearch} now={props.now} />
       {wish && (
         <p class="note warn">
           {say('yang_diminta', { kata: '' })}
@@ -106,9 +86,14 @@ export function showCase(props: CasePageProps): Shown {
       <div class="two">
         <Known {...props} />
         <Decide {...props} view={view} />
-        <div>
-          {foto !== null && <Foto view={view} result={foto} />}
-          <History perkara_id={perkara.perkara_id} steps={view.history} />
+        <div class="card rest">
+          <RowList>
+            <FoldedEvidence look={look} />
+            {foto !== null && (
+              <Foto view={view} result={foto} isVisitor={frame.officer.peran === 'petugas_lapangan'} />
+            )}
+            <History perkara_id={perkara.perkara_id} steps={view.history} />
+          </RowList>
         </div>
       </div>
     </>
@@ -123,7 +108,8 @@ function Known({ view, family, again }: CasePageProps) {
   return (
     <div>
       {isFirst && card}
-      <Evidence sections={view.look.sections}>{!isFirst && card}</Evidence>
+      <Evidence look={view.look} />
+      {!isFirst && card}
       <ToDecision view={view} />
     </div>
   )
@@ -193,9 +179,13 @@ function hasSteps({ prepared, options, look }: CaseView): boolean {
   return !(prepared?.isWaiting || look.elsewhere) || options.some(({ problem }) => problem === null)
 }
 
-function Foto({ view, result }: { view: CaseView; result: string }) {
-  if (hasSteps(view)) return <FotoPart result={result} />
-  return <FotoForm action={`/petugas/kasus/${view.perkara.perkara_id}/foto`} result={result} />
+function Foto({ view, result, isVisitor }: { view: CaseView; result: string; isVisitor: boolean }) {
+  const action = `/petugas/kasus/${view.perkara.perkara_id}/foto`
+  return (
+    <FoldRow icon="plus" title={say('foto.baru')} isOpen={isVisitor || result !== ''}>
+      {hasSteps(view) ? <FotoPart result={result} /> : <FotoForm action={action} result={result} />}
+    </FoldRow>
+  )
 }
 
 /** Why the form is shown again: it was refused, or only its photo was taken. */
@@ -228,11 +218,12 @@ function Neighbour({ href, shortcut, text }: { href: string | undefined; shortcu
 
 /** The history, newest first, with the texts that the person got. */
 function History({ perkara_id, steps }: StepsProps) {
+  const last = steps.at(-1)
+  const hint = last && `${formatDay(last.waktu)}: ${say(last.tindakan)}`
   return (
-    <details class="card">
-      <summary>{say('riwayat', { jumlah: steps.length })}</summary>
+    <FoldRow icon="rotate-ccw-clock" title={say('riwayat', { jumlah: steps.length })} hint={hint}>
       <Steps perkara_id={perkara_id} steps={steps} />
-    </details>
+    </FoldRow>
   )
 }
 

@@ -71,7 +71,7 @@ export function addCasePage(scope: FastifyInstance, deps: OfficeDeps): void {
       const { baru: saved, foto: result = '' } = request.query
       const mayAdd = PHOTOGRAPHERS.includes(act.actor.peran) && perkara.jenis === 'usulan'
       const foto = mayAdd && perkara.tenggat !== null ? (again?.foto ?? result) : null
-      const shown = { frame, view, family, village, again, form, saved, foto, queue }
+      const shown = { frame, view, family, village, again, form, saved, foto, queue, now: act.now }
       return showCase({ ...shown, peristiwa_id: uuid7(act.now) })
     },
     async take(act, body, request) {

@@ -1,42 +1,43 @@
-import type { ComponentChildren, VNode } from 'preact'
+import type { VNode } from 'preact'
 import { say } from '../../../platform/lib/language.ts'
 import { Marked } from '../../../platform/web/in-language.tsx'
-import type { Cell, Lead, Section } from '../../../core/perkara/look.ts'
-import { CellText, Sections } from '../../../core/perkara/sections.tsx'
+import type { OfficeIconName } from '../../../platform/web/office/office-icon.tsx'
+import { FoldRow } from '../../../platform/web/office/row.tsx'
+import { type Cell, isWarningCell, type Lead, type Look, type Section } from '../../../core/perkara/look.ts'
+import { CellText, hasContent, Sections } from '../../../core/perkara/sections.tsx'
 
 type Parts = { sections: readonly Section[] }
 
-/** What is known about a case: the matter, photographs and findings, then `children`, then who the person is and the rest. */
-export function Evidence({ sections, children }: Parts & { children: ComponentChildren }): VNode {
-  const tables = sections.flatMap(withoutFoto)
+const USUAL_NEEDS: readonly Lead[] = ['finding', 'criteria', 'said', 'change', 'identity', 'person']
+
+/** What is open on a case's page: the matter, what warns, photographs, what the task needs, and sections without a lead. */
+export function Evidence({ look }: { look: Look }): VNode {
+  const { needs = USUAL_NEEDS } = look
+  const open = look.sections.filter((section) => !isFolded(section, look))
+  const tables = open.flatMap(withoutFoto)
   const at = (lead?: Lead): Section[] => tables.filter((one) => one.lead === lead)
-  const photos = sections.filter(({ rows }) => rows.some(isFoto))
-  if (at('criteria').length + at('finding').length + photos.length === 0)
-    return (
-      <>
-        {children}
-        <div class="facts">
-          <Sections sections={[...at('matter'), ...at()]} />
-        </div>
-      </>
-    )
+  const warnings = tables.filter(({ lead }) => lead && lead !== 'matter' && !needs.includes(lead))
+  const photos = open.filter(({ rows }) => rows.some(isFoto))
   return (
-    <>
-      <Warnings sections={at()} />
-      <div class="facts">
-        <Sections sections={at('matter')} />
-        {photos.length > 0 && <FotoStrip sections={photos} />}
-        <div class="criteria">
-          <Sections sections={at('criteria')} />
-        </div>
-        <Sections sections={at('finding')} />
-      </div>
-      {children}
-      <div class="facts">
-        <Sections sections={at()} />
-      </div>
-    </>
+    <div class="evidence">
+      <Sections sections={[...at('matter'), ...warnings]} />
+      {photos.length > 0 && <FotoStrip sections={photos} />}
+      {needs.map((lead) =>
+        lead === 'criteria' ? (
+          <div class="criteria">
+            <Sections sections={at(lead)} />
+          </div>
+        ) : (
+          <Sections sections={at(lead)} />
+        ),
+      )}
+      <Sections sections={at()} />
+    </div>
   )
+}
+
+function isFolded({ lead, rows }: Section, { needs = USUAL_NEEDS }: Look): boolean {
+  return lead !== undefined && lead !== 'matter' && !needs.includes(lead) && !rows.flat().some(isWarningCell)
 }
 
 function withoutFoto(section: Section): Section[] {
@@ -47,25 +48,6 @@ function withoutFoto(section: Section): Section[] {
 /** A label and its picture. */
 function isFoto([, cell]: readonly Cell[]): boolean {
   return typeof cell === 'object' && cell.image !== undefined
-}
-
-/** An officer can decide without scrolling, so the parts below that mark something are named on top. */
-function Warnings({ sections }: Parts): VNode | null {
-  const isMarked = (cell: Cell): boolean =>
-    typeof cell === 'object' && (cell.tone === 'warn' || cell.tone === 'bad')
-  const marked = sections.filter(({ rows }) => rows.flat().some(isMarked))
-  if (marked.length === 0) return null
-  return (
-    <p class="note warn">
-      {say('lihat_di_bawah')}
-      {marked.map(({ title }, n) => (
-        <>
-          {n === 0 ? ' ' : '; '}
-          <Marked text={title} />
-        </>
-      ))}
-    </p>
-  )
 }
 
 /** One strip, however many there are. Each says where it comes from. */
@@ -84,4 +66,52 @@ function FotoStrip({ sections }: Parts): VNode {
       )}
     </section>
   )
+}
+
+const ICON_OF: Readonly<Partial<Record<Lead, OfficeIconName>>> = {
+  identity: 'id-card',
+  person: 'map-pin',
+  said: 'message-circle',
+  criteria: 'house',
+  finding: 'stamp',
+  change: 'pencil',
+  family: 'users',
+}
+
+/** The sections that `Evidence` leaves out, as one row each. */
+export function FoldedEvidence({ look }: { look: Look }): VNode[] {
+  const folded = look.sections.filter((section) => hasContent(section) && isFolded(section, look))
+  return folded.map((section) => (
+    <FoldRow
+      icon={(section.lead && ICON_OF[section.lead]) ?? 'file-text'}
+      title={<Marked text={section.title} />}
+      hint={section.gist ? <Marked text={section.gist} /> : <FirstRows {...section} />}
+    >
+      <Sections sections={[section]} />
+    </FoldRow>
+  ))
+}
+
+const GIST_ROWS = 2
+
+/** Of a table with columns, what names each row. Of any other, its first facts. */
+function FirstRows({ columns, rows }: Section): VNode[] {
+  const shown = columns ? rows : rows.slice(0, GIST_ROWS)
+  const facts = shown.map((row) => (columns || isFoto(row) ? row.slice(0, 1) : row))
+  return facts.map((cells, n) => (
+    <>
+      {n > 0 && ' · '}
+      {cells.map((cell, at) => (
+        <>
+          {at > 0 && ': '}
+          <CellText cell={formatPlain(cell)} />
+        </>
+      ))}
+    </>
+  ))
+}
+
+/** A folded row is one control, so it holds no link. */
+function formatPlain(cell: Cell): string {
+  return typeof cell === 'string' ? cell.replaceAll('\n', ', ') : cell.text || (cell.tag ?? '')
 }

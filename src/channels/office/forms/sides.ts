@@ -17,7 +17,7 @@ import {
 import { birthOf } from '../../../core/penduduk/individu.ts'
 import { findAkar } from '../../../core/penduduk/merged-store.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
-import type { Cell, Identity, Section } from '../../../core/perkara/look.ts'
+import { type Cell, type Identity, isWarningCell, type Section } from '../../../core/perkara/look.ts'
 import { DECIDERS } from '../../../intake/usulan/public.ts'
 import { formatDay } from '../../../core/periode/clock.ts'
 import type { OfficeDeps } from '../frame/office.ts'
@@ -91,21 +91,25 @@ export async function lookSides(
   const dukcapil = say('kolom.dukcapil')
   const silence = asked === null && last === null ? 'belum_ditanya' : 'belum'
   const mayAsk = askHref !== null && answer === null && !isSettled(found)
+  const rows = sides.map(({ kolom, ours, theirs, isSame }, n): Cell[] => [
+    say(kolom),
+    tellCell(kolom, known(declared, kolom, said[n]?.ours ?? null)),
+    tellCell(kolom, known(orang, kolom, ours), said[n]?.isSame === false ? false : null),
+    kolom === 'nik' && isSame === null && (theirs === null || orang.nik === null)
+      ? say(`dukcapil.${orang.nik === null ? 'tanpa_nik' : silence}`)
+      : tellCell(kolom, theirs, isSame),
+  ])
+  const isCompared = sides.some(({ isSame }) => isSame !== null)
   return [
     {
       title: say('sisi'),
+      lead: 'identity',
+      gist: say(`sisi.${isCompared ? 'sama' : orang.nik === null ? 'tanpa_nik' : 'belum'}`),
       columns: [
         ...['data', 'diusulkan', 'register'].map((key) => say(`kolom.${key}`)),
         pada ? `${dukcapil}, ${formatDay(pada)}` : dukcapil,
       ],
-      rows: sides.map(({ kolom, ours, theirs, isSame }, n): Cell[] => [
-        say(kolom),
-        tellCell(kolom, known(declared, kolom, said[n]?.ours ?? null)),
-        tellCell(kolom, known(orang, kolom, ours), said[n]?.isSame === false ? false : null),
-        kolom === 'nik' && isSame === null && (theirs === null || orang.nik === null)
-          ? say(`dukcapil.${orang.nik === null ? 'tanpa_nik' : silence}`)
-          : tellCell(kolom, theirs, isSame),
-      ]),
+      rows: rows.toSorted((a, b) => Number(b.some(isWarningCell)) - Number(a.some(isWarningCell))),
       ...(mayAsk && {
         next: { href: askHref, text: say(asked ? 'dukcapil.diam' : 'dukcapil.tanya'), atOnce: !asked },
       }),

@@ -6,7 +6,13 @@ const CLOSEST = 17
 /** More names than these would cover each other, and appear only under the pointer. */
 const MOST_NAMED = 12
 
-for (const element of document.querySelectorAll('[data-peta]')) void addTiles(draw(element))
+for (const element of document.querySelectorAll('[data-peta]')) {
+  const show = () => void addTiles(draw(element))
+  // a folded map has no size to fit its points into
+  const fold = element.closest('details:not([open])')
+  if (fold) fold.addEventListener('toggle', show, { once: true })
+  else show()
+}
 
 function draw(element) {
   const { nama, batas, tetangga, titik, showAll } = JSON.parse(element.dataset.peta)

@@ -1,6 +1,7 @@
 import type { Act } from '../../../platform/audit/act.ts'
 import type { Keperluan } from '../../../platform/audit/keperluan.ts'
 import { say, sayCode } from '../../../platform/lib/language.ts'
+import { shownName } from '../../../core/penduduk/individu.ts'
 import { openIndividu } from '../../../core/penduduk/open-individu.ts'
 import type { Look } from '../../../core/perkara/look.ts'
 import type { Perkara } from '../../../core/perkara/perkara-store.ts'
@@ -26,6 +27,7 @@ export async function lookPerbaikan(act: Act, perkara: Perkara): Promise<Look> {
     [say('label.nama_ibu_kandung'), fakta.nama_ibu_kandung],
   ] as const
   return {
+    title: shownName(fakta),
     sections: [
       {
         title: say(perkara.status === 'terbuka' ? 'lihat_padan.yang_perlu_dilakukan' : 'lihat_padan.ditutup'),
