@@ -2,6 +2,7 @@ import { say } from '../../../platform/lib/language.ts'
 import type { FieldFault } from '../../../platform/lib/fields/field-fault.ts'
 import { errorsOf, sayFault } from '../../../core/perkara/office/form-state.ts'
 import type { Shown } from '../../../platform/http/add-page.ts'
+import { PageHeading } from '../../../platform/web/office/page-heading.tsx'
 import { Due } from '../../../core/perkara/queue/due-tag.tsx'
 import { nikSide, tellValue } from '../../../records/padan/public.ts'
 import { BOARD } from '../board-store.ts'
@@ -18,6 +19,11 @@ interface MendPageProps extends Mend {
 /** One person on both sides, field by field. The register can be corrected in place. */
 export function showMend(props: MendPageProps, { Again }: PageDeps): Shown {
   const { nama_lengkap, village, individu_id, answer, verdicts, body, isSaved, peristiwa_id } = props
+  const whose = (
+    <b class="whose">
+      <a href={personHref(individu_id)}>{nama_lengkap}</a>
+    </b>
+  )
   const content = (
     <>
       <div class="row">
@@ -28,11 +34,7 @@ export function showMend(props: MendPageProps, { Again }: PageDeps): Shown {
           </span>
         )}
       </div>
-      <div class="row">
-        <h1>{nama_lengkap}</h1>
-        <span class="dim">{village}</span>
-        <a href={personHref(individu_id)}>{say('orang.buka')}</a>
-      </div>
+      <PageHeading title={formatQuestion(props)} lead={[whose, ` · ${village}`]} />
       {verdicts.length > 0 && <Again sent={{ verdicts, body }} errors={errorsOf(verdicts)} />}
       <form method="post" class="two" autocomplete="off" novalidate>
         <input type="hidden" name="peristiwa_id" value={peristiwa_id} />
@@ -45,6 +47,12 @@ export function showMend(props: MendPageProps, { Again }: PageDeps): Shown {
     </>
   )
   return { title: nama_lengkap, body: content }
+}
+
+function formatQuestion({ nik, answer }: Mend): string {
+  return nik === null
+    ? say('recordNik.tanya')
+    : say([`repairIndividu.tanya.${answer}`, 'repairIndividu.tanya'])
 }
 
 function personHref(individu_id: string): string {
