@@ -26,14 +26,14 @@ export function CaseHeading({ view, village, mayOpen, now }: Props): VNode {
   const name = <Marked text={title} />
   const href = mayOpen && individu_id && look.sections.length > 0 && familyHref(individu_id, 'diperiksa')
   const link = href && <a href={href}>{question ? name : say('orang.buka')}</a>
-  const whose = link || (question && name)
+  const whose = question ? <b class="whose">{link || name}</b> : link
   const facts = [
     look.asked,
     village,
     say('masuk_pada', { kapan: formatDay(created_at) }),
     tenggat && say('jatuh_tempo', { kapan: formatDayAfter(lastOf(tenggat), created_at) }),
   ].flatMap((text) => (text ? <Marked text={text} /> : []))
-  const parts = whose ? [<b class="whose">{whose}</b>, ...facts] : facts
+  const parts = whose ? [whose, ...facts] : facts
   const lead = (
     <>
       {parts.map((part, n) => [n > 0 && ' · ', part])}{' '}

@@ -112,6 +112,7 @@ test('a task opens on its question and folds what it does not need; who has no t
     'Kunjungan',
     'Orangnya',
     'Riwayat',
+    'Tambah foto',
     'Verifikasi',
   ])
   assert.match(body, /<b>Verifikasi<\/b> <span class="hint">layak · dicatat 10 Nov · /)
