@@ -108,23 +108,7 @@ function Workbench(props: PageProps) {
           </div>
           <Who {...frame} />
         </header>
-        {frame.coach !== undefined && <CoachBar coach={frame.coach} />}
-        {frame.isDemo && frame.coach === undefined && <DemoBar demo={frame.demo} />}
-        {frame.officer.isUnconfirmed && !frame.officer.isWaiting && (
-          <section class="demo" aria-label={say('pengakuan.belum')}>
-            {say('pengakuan.akun_anda')}
-          </section>
-        )}
-        {frame.hasOutage && (
-          <p class="demo" role="status">
-            {say('simpul_mati')}
-          </p>
-        )}
-        {frame.officer.hasNewDevice && (
-          <p class="demo" role="alert">
-            {say('akun.baru')}. <a href="/petugas/akun">{say('akun.periksa')}</a>
-          </p>
-        )}
+        <Notices frame={frame} />
         {hasMenu && <Menu {...frame} />}
         <main id="halaman">
           {frame.notice?.()}
@@ -132,6 +116,30 @@ function Workbench(props: PageProps) {
           <Shortcuts />
         </main>
       </body>
+    </>
+  )
+}
+
+function Notices({ frame }: { frame: Frame }) {
+  return (
+    <>
+      {frame.coach !== undefined && <CoachBar coach={frame.coach} />}
+      {frame.isDemo && frame.coach === undefined && <DemoBar demo={frame.demo} />}
+      {frame.officer.isUnconfirmed && !frame.officer.isWaiting && (
+        <section class="demo" aria-label={say('pengakuan.belum')}>
+          {say('pengakuan.akun_anda')}
+        </section>
+      )}
+      {frame.hasOutage && (
+        <p class="demo" role="status">
+          {say('simpul_mati')}
+        </p>
+      )}
+      {frame.officer.hasNewDevice && (
+        <p class="demo" role="alert">
+          {say('akun.baru')}. <a href="/petugas/akun">{say('akun.periksa')}</a>
+        </p>
+      )}
     </>
   )
 }
