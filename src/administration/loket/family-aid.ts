@@ -1,7 +1,8 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { bahasaShown, say } from '../../platform/lib/language.ts'
+import { bahasaShown, noteEnglish, say } from '../../platform/lib/language.ts'
 import { formatAngka } from '../../platform/lib/words/format.ts'
+import { findText } from '../../platform/lib/words/words.ts'
 import { isProgramBantuan } from '../../core/kepesertaan/program-bantuan.ts'
 import type { Receives } from '../../core/kepesertaan/receives.ts'
 import { formatPeriode, formatTanggal } from '../../core/periode/calendar.ts'
@@ -111,9 +112,34 @@ export async function findPlainRecipients(
   return [...shown, ...rows.map(({ individu_id }) => individu_id)]
 }
 
-/** One row for each programme and state, with its last payment. */
-export function lookAid(act: Act, family: Family, { receives, payments, away, local }: Aid): Section {
-  if (receives.length + local.length === 0) return { title: say('keluarga.tanpa_bantuan'), rows: [] }
+/** One programme of a family, in one state. */
+export interface AidLine {
+  /** Null for a programme made by form. */
+  program: string | null
+  name: string
+  holders: string
+  state: Cell
+  /** It has begun, and has not ended. */
+  isReceived: boolean
+  /** Newest first. */
+  payments: readonly Payment[]
+}
+
+/** The lines as a table, each with its last payment. */
+export function formatAidLines(lines: readonly AidLine[]): Section {
+  return {
+    title: say('keluarga.rincian_bantuan'),
+    columns: [say('label.program'), say('label.untuk'), say('label.keadaan'), say('keluarga.dibayar')],
+    rows: lines.map(({ name, holders, state, payments }) => [
+      name,
+      holders,
+      state,
+      formatLastPayment(payments),
+    ]),
+  }
+}
+
+export function listAidLines(act: Act, family: Family, { receives, payments, away, local }: Aid): AidLine[] {
   const { person, members } = family
   const deceased =
     person.status_hidup === 'meninggal'
@@ -122,7 +148,7 @@ export function lookAid(act: Act, family: Family, { receives, payments, away, lo
   const stateOf = (one: Followed): Receives['status'] | 'berakhir' =>
     one.status === 'ikut' && hasEnded(deceased, holderOf(one)) ? 'berakhir' : one.status
   const groups = Map.groupBy(receives, (one) => [one.program, stateOf(one), one.isFollowed].join())
-  const rows = [...groups.values()].flatMap((group): Cell[][] => {
+  const lines = [...groups.values()].flatMap((group): AidLine[] => {
     const [first] = group
     if (!first) return []
     const isPending =
@@ -142,20 +168,30 @@ export function lookAid(act: Act, family: Family, { receives, payments, away, lo
     )
     const isAway = group.every(({ penerima_id }) => away.includes(penerima_id ?? ''))
     const holders = isAway ? say('keluarga.orang_luar') : formatHolders(family, group)
-    return [[formatProgram(first.program), holders, state, formatLastPayment(own)]]
+    const { program } = first
+    const isReceived = stateOf(first) === 'ikut' && !isPending
+    return [{ program, name: formatProgram(program), holders, state, isReceived, payments: own }]
   })
   for (const aid of local) {
     const payee = peopleOf(family).filter(({ records }) => records.includes(aid.individu_id))
     const holders = formatSome(family, payee) || say('keluarga.orang_luar')
-    rows.push([
-      formatLocalName(act, aid),
+    const state = formatLocalState(act, aid, deceased)
+    const isReceived = typeof state !== 'string' && state.tone !== 'info'
+    lines.push({
+      program: null,
+      name: formatLocalName(act, aid),
       holders,
-      formatLocalState(act, aid, deceased),
-      formatLastPayment(aid.payments),
-    ])
+      state,
+      isReceived,
+      payments: aid.payments,
+    })
   }
-  const columns = [say('label.program'), say('label.untuk'), say('label.keadaan'), say('keluarga.dibayar')]
-  return { title: say('keluarga.bantuan'), columns, rows }
+  return lines
+}
+
+/** "Sembako", where a programme has such a name. */
+export function formatShortProgram(program: string): string {
+  return noteEnglish(findText(bahasaShown(), `saya.nama.${program}`) ?? '') || formatProgram(program)
 }
 
 export function formatProgram(program: string): string {

@@ -14,17 +14,14 @@ import { standsSql } from '../../core/perkara/undo/standing.ts'
 
 const MOST_FACTS = 60
 
-/** A family's ranks, home, aid, visits and services as dated facts, newest first. Not for neighbours in the village office. */
-export async function lookWelfare(act: Act, whose: Whose): Promise<Section[]> {
-  const facts = [
+/** A family's ranks, home, aid, visits and services as dated facts. Not for neighbours in the village office. */
+export async function findWelfareFacts(act: Act, whose: Whose): Promise<Fact[]> {
+  return [
     ...joinVisits([...(await findVisits(act, whose)), ...(await findRanks(act, whose))]),
     ...(await findAidFacts(act, whose)),
     ...(await findListFacts(act, whose)),
     ...(await findServices(act, whose, true)),
   ]
-  if (facts.length === 0) return []
-  const cut = facts.length > MOST_FACTS ? `: ${MOST_FACTS} terbaru dari ${facts.length}` : ''
-  return [{ title: `Kesejahteraan keluarga dari waktu ke waktu${cut}`, ...formatFacts(facts) }]
 }
 
 /** For a person's own page: their referrals to a shelter, which never stand on the family's, and the way to a new referral. */

@@ -233,7 +233,7 @@ test('the family’s page has its facts by date; a shelter stands on no relative
   const his = await read('budi', pageOf(bapak, 'keluarga'))
   assert.match(
     his,
-    /Pelatihan kerja untuk Bu Wati: diminta .*1 Juni 2026 Peringkat Desil 3 .*1 September 2025 Bantuan .*menerima .*1 Juni 2025 Peringkat Desil 1/,
+    /Pelatihan kerja untuk Bu Wati: diminta .*Desil 3 1 Juni 2026 · Peringkat .*menerima .*1 September 2025 · Bantuan .*Desil 1 1 Juni 2025 · Peringkat/,
   )
   assert.doesNotMatch(his, /yang aman/)
   assert.match(await read('budi', pageOf(ibu)), /Tempat tinggal yang aman untuk Bu Wati/)

@@ -197,7 +197,7 @@ test('officers read it, the village by name only its own, and lists count it as 
   assert.match(regent, /Beras Kusta.*beras 10 kg per tahap/)
   for (const page of [regent, village]) {
     assert.match(page, /hak dan pembayarannya.*BLT Kita November 2026 Rp300\.000 Rp300\.000/)
-    assert.doesNotMatch(page, /D3201|Bantuan: belum ada/)
+    assert.doesNotMatch(page, /D3201|Bantuan belum ada/)
   }
   assert.doesNotMatch(village, /Kusta|beras 10/)
   assert.match(await listNames('bantuan=tidak'), /^(?!.*Sariyem).*Yadi/s)

@@ -174,7 +174,7 @@ test('the person reads how much, when, through whom, and what to do; the registe
     'GET',
     `/petugas/keluarga/${kasusOf(pakMade).warga.individu_id}?keperluan=diperiksa`,
   )
-  assert.match(plain(page.body), /Laporan pembayaran .* TIDAK LAYAK GIS November 2026 pos 20 November 2026/)
+  assert.match(plain(page.body), /Riwayat .*TIDAK LAYAK GIS 20 November 2026 · untuk November 2026 · pos/)
 })
 
 test('a status that we don’t know is kept in the sender’s words, ends no aid, and can be contested', async () => {
@@ -491,10 +491,10 @@ test('aid and payments whose recipient is sealed leave the page of the family', 
   await upload([HEAD, `${nikOf('Bu Nunung')};BPNT;2026-11;dibayar;2026-11-18;400000;pos`].join('\n'))
   const page = async () =>
     plain((await ask('sri', 'GET', `/petugas/keluarga/${keluarga_id}?keperluan=dilayani`)).body)
-  assert.match(await page(), /\(BPNT\) keluarganya menerima .*Laporan pembayaran/)
+  assert.match(await page(), /\(BPNT\) keluarganya menerima .*Riwayat .*Sembako: .* · untuk /)
   const sealed = { peristiwa_id: uuidFrom('segel Nunung'), individu_id, diminta_oleh: 'diri' }
   await act(regency, 'budi', (a) => sealIndividu.call(a, sealed))
-  assert.doesNotMatch(await page(), /BPNT|Laporan pembayaran|Bu Nunung/)
+  assert.doesNotMatch(await page(), /BPNT|Sembako|· untuk |Bu Nunung/)
 })
 
 test('officers of the nation map a column too, each time that a program sends the file', async () => {

@@ -18,10 +18,10 @@ export function Sections({ sections, isAlone = false }: SectionsProps) {
     section.isFolded ? (
       <details class="folded">
         <summary lang={langOf(section.title)}>{section.title}</summary>
-        <Card {...section} />
+        <SectionCard {...section} />
       </details>
     ) : (
-      <Card {...section} />
+      <SectionCard {...section} />
     ),
   )
 }
@@ -32,7 +32,7 @@ export function hasContent({ columns, rows, next, peta }: Section): boolean {
 }
 
 /** On an English page, a section whose title has no English is Indonesian throughout. */
-function Card(section: Section) {
+export function SectionCard(section: Section) {
   const own = { class: 'card slide', tabIndex: 0, 'aria-label': section.title }
   const content = <Content {...section} />
   return langOf(section.title) ? (

@@ -4,7 +4,7 @@ import { textOf } from '../../platform/lib/words/words.ts'
 import { type IndividuVersi, shownName } from '../../core/penduduk/individu.ts'
 import { findFaktaRiwayat } from '../../core/penduduk/open-individu.ts'
 import { endOfDate } from '../../core/periode/wib.ts'
-import type { Cell, Look, Section } from '../../core/perkara/look.ts'
+import type { Cell, Section } from '../../core/perkara/look.ts'
 import type { WilayahList } from '../../core/wilayah/wilayah.ts'
 import { lookHunian } from './hunian/look-hunian.ts'
 import { NEIGHBOURS } from '../../platform/db/protection.ts'
@@ -25,16 +25,16 @@ export async function lookPerson(
   person: Person,
   hari: string,
   wilayah: WilayahList,
-): Promise<Look> {
+): Promise<{ title: string; sections: Section[]; events: Cell[][] }> {
   // today's page also has what was saved while the clock was ahead
   const before = endOfDate(endOfDate(hari) > act.now ? LAST_DAY : hari)
   const versions = await findFaktaRiwayat(act, person.individu_id)
   const title = versions[0] ? shownName(versions[0]) : ''
   const held = versions.filter((_, n) => (versions[n + 1]?.sampai ?? person.created_at) < before)
   if (held.length === 0)
-    return { title, sections: [{ title: 'Pada hari itu orang ini belum tercatat', rows: [] }] }
+    return { title, sections: [{ title: 'Pada hari itu orang ini belum tercatat', rows: [] }], events: [] }
   const family = before <= act.now ? await lookFamily(act, person, hari, before) : []
-  const events = await lookPeristiwa(act, person, hari, before)
+  const { sections, events } = await lookPeristiwa(act, person, hari, before)
   const isPregnant = (held[0]?.hamil_sampai ?? '') >= hari
   // a number that was taken off her record may be that of whoever reported her
   const showsPhone = held[0]?.telepon === versions[0]?.telepon || act.actor.peran === 'verifikator'
@@ -46,7 +46,7 @@ export async function lookPerson(
       (name !== 'sakit_menahun' || held[0]?.sakit_menahun) &&
       (name !== 'hamil_sampai' || isPregnant),
   )
-  return { title, sections: [lookFacts(held, names, wilayah), ...family, ...events] }
+  return { title, sections: [lookFacts(held, names, wilayah), ...family, ...sections], events }
 }
 
 /** What neighbours in the village office don't read, even when one of them wrote it down. */

@@ -86,7 +86,7 @@ test('a member counts once in a quarter, after a divorce, a move and an undone m
   assert.deepEqual(await take('susulan'), [])
   assert.deepEqual(await account(groom, '2027-04'), [600_000, 0, 600_000])
   const page = await ask('hendra', 'GET', `/petugas/keluarga/${groom.keluarga_id}?keperluan=dilayani`)
-  assert.match(textOf(page.body), /April 2027.*anggota dibatalkan.*dikurangi Rp600\.000/)
+  assert.match(textOf(page.body), /anggota dibatalkan\s*April 2027 · [^·]+ · dikurangi Rp600\.000/)
 })
 
 test('a fall after payment is an excess, and a rise after the order is an arrear of the difference', async (t) => {

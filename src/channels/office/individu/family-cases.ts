@@ -1,6 +1,6 @@
 import type { Act } from '../../../platform/audit/act.ts'
 import { say } from '../../../platform/lib/language.ts'
-import { lastOf } from '../../../core/periode/wib.ts'
+import { dateOf } from '../../../core/periode/wib.ts'
 import type { Cell, Section } from '../../../core/perkara/look.ts'
 import { type Family, peopleOf } from '../../../records/individu/public.ts'
 import { findAbsent, WAITING } from '../../../benefits/verifikasi/public.ts'
@@ -11,67 +11,56 @@ import {
   findUsulanRequests,
   joinRequests,
 } from '../../../intake/usulan/public.ts'
-import { daysUntil, formatDay } from '../../../core/periode/clock.ts'
+import { formatTanggal } from '../../../core/periode/calendar.ts'
 import { kindsOf } from '../../../core/perkara/office/declared.ts'
 import type { OfficeDeps } from '../frame/office.ts'
-import { type CaseRow, readCases } from './look-cases.ts'
+import { type CaseRow, formatCaseDue, readCases } from './look-cases.ts'
+import type { DatedRow, SummaryRow } from './history.ts'
 import { formatNextActor } from './next-actor.ts'
 import { formatSome } from '../../../administration/loket/family-aid.ts'
 import { hidesPerson } from '../../../core/perkara/secret.ts'
-
-/** Older decisions stand on the page of each member. */
-const MOST_ENDED = 5
 
 /** `giliran`: whose turn it is, where the step table does not say it. */
 type Row = CaseRow & { giliran?: string }
 type Bundle = readonly [Row, ...Row[]]
 
-/** What is open for a family, one line for each bundle, and what ended last. */
+/** What is open for a family, one line for each bundle, and what has ended. */
 export async function lookBundles(
   act: Act,
   deps: OfficeDeps,
   family: Family,
-): Promise<{ open: Section; ended: Section[] }> {
+): Promise<{ open: SummaryRow[]; typed: Section[]; ended: DatedRow[] }> {
   const records = peopleOf(family).flatMap((one) => one.records)
   const all = await readCases(act, deps, { records, kode_kabkota: family.kode_kabkota }, null)
   // a relative who asks at the counter must not hear of a case on the special path
   const cases = all.filter(
     (row) => !hidesPerson(row) || (family.isAsked && family.person.records.includes(row.individu_id)),
   )
-  const columnsOf = (...keys: string[]): string[] =>
-    ['kolom.kasus', 'keluarga.siapa', ...keys].map((key) => say(key))
   const kinds = kindsOf(deps.acts).map(({ kind }) => kind.jenis)
   const inOrder = cases.toSorted((a, b) => kinds.indexOf(a.jenis) - kinds.indexOf(b.jenis))
   const running = await markResting(
     act,
     inOrder.filter(({ tenggat }) => tenggat !== null),
   )
-  const waiting = bundlesOf(running).map((bundle) => [
-    ...formatBundle(family, bundle),
-    bundle[0].giliran ?? formatNextActor(act, deps, bundle[0]),
-    formatDue(act, bundle),
-  ])
-  const open: Section =
-    waiting.length === 0
-      ? { title: `${say('orang.berjalan')}: ${say('tidak_ada')}`, rows: [] }
-      : {
-          title: say('orang.berjalan'),
-          columns: columnsOf('kolom.keadaan', 'keluarga.giliran', 'keluarga.tenggat'),
-          rows: waiting,
-        }
-  const typed = await lookTyped(act, family, cases)
-  const rows = bundlesOf(cases.filter(({ tenggat, status }) => tenggat === null && status !== 'diketik'))
-    .slice(0, MOST_ENDED)
-    .map((bundle) => [...formatBundle(family, bundle), formatDay(bundle[0].waktu)])
-  const ended = { title: say('keluarga.selesai'), columns: columnsOf('kolom.keadaan', 'kolom.tanggal'), rows }
-  return { open, ended: [typed, ended].filter((one) => one.rows.length > 0) }
+  const open = bundlesOf(running).map((bundle): SummaryRow => {
+    const row = formatBundle(family, bundle)
+    const siapa = bundle[0].giliran ?? formatNextActor(act, deps, bundle[0])
+    const notes = [...row.notes, say('keluarga.giliran', { siapa })]
+    return { ...row, icon: 'clock', notes, end: formatCaseDue(act, bundle) }
+  })
+  const closed = cases.filter(({ tenggat, status }) => tenggat === null && status !== 'diketik')
+  const ended = bundlesOf(closed).map((bundle): DatedRow => {
+    const row = formatBundle(family, bundle)
+    const hari = dateOf(bundle[0].waktu)
+    return { ...row, hari, notes: [formatTanggal(hari), ...row.notes] }
+  })
+  return { open, typed: await lookTyped(act, family, cases), ended }
 }
 
 /** What a village has typed into SIKS-NG, and what came of it. */
-async function lookTyped(act: Act, family: Family, cases: readonly CaseRow[]): Promise<Section> {
-  const title = say('status.diketik')
+async function lookTyped(act: Act, family: Family, cases: readonly CaseRow[]): Promise<Section[]> {
   const results = await describeTypedUsulan(act, cases)
-  if (results.size === 0) return { title, rows: [] }
+  if (results.size === 0) return []
   const requests = await findUsulanRequests(act, [...results.keys()])
   const typed = cases.filter(({ perkara_id }) => results.has(perkara_id))
   const alike = Map.groupBy(typed, ({ program, perkara_id }) => `${program} ${results.get(perkara_id)}`)
@@ -80,7 +69,8 @@ async function lookTyped(act: Act, family: Family, cases: readonly CaseRow[]): P
     const asked = { text: joinRequests(requests, own), href: `/petugas/kasus/${perkara_id}` }
     return [asked, formatWho(family, own), results.get(perkara_id) ?? '']
   })
-  return { title, columns: [say('label.diusulkan'), say('keluarga.siapa'), say('kolom.jadinya')], rows }
+  const columns = [say('label.diusulkan'), say('keluarga.siapa'), say('kolom.jadinya')]
+  return [{ title: say('status.diketik'), columns, rows }]
 }
 
 /** No visit is due while a finding of death or departure waits. Who reads no findings is told only that the office is next. */
@@ -105,7 +95,7 @@ function bundlesOf(cases: readonly Row[]): Bundle[] {
   return [...groups.values()].flatMap(([first, ...others]): Bundle[] => (first ? [[first, ...others]] : []))
 }
 
-function formatBundle(family: Family, bundle: Bundle): Cell[] {
+function formatBundle(family: Family, bundle: Bundle): SummaryRow {
   const [{ perkara_id, jenis, jalur, status }] = bundle
   const asked = [...new Set(bundle.flatMap(({ program }) => program ?? []))].toSorted()
   // the report of a move ends no insurance
@@ -114,7 +104,8 @@ function formatBundle(family: Family, bundle: Bundle): Cell[] {
       ? [say('keluarga.berhenti')]
       : asked.map((one) => (one === DESIL_REQUEST ? say(`permintaan_desa.${one}`) : one))
   const text = say(`jenis.${jenis}`) + (what.length > 0 ? `: ${what.join(', ').replaceAll('_', ' ')}` : '')
-  return [{ text, href: `/petugas/kasus/${perkara_id}` }, formatWho(family, bundle), say(`status.${status}`)]
+  const notes = [formatWho(family, bundle), say(`status.${status}`)]
+  return { icon: 'file-text', text, href: `/petugas/kasus/${perkara_id}`, notes }
 }
 
 function formatWho(family: Family, cases: readonly CaseRow[]): Cell {
@@ -122,12 +113,4 @@ function formatWho(family: Family, cases: readonly CaseRow[]): Cell {
     cases.some((row) => records.includes(row.individu_id)),
   )
   return formatSome(family, people)
-}
-
-function formatDue({ now }: Act, bundle: Bundle): Cell {
-  const last = lastOf(new Date(Math.min(...bundle.flatMap(({ tenggat }) => tenggat?.getTime() ?? []))))
-  const hari = -daysUntil(now, last)
-  return hari > 0
-    ? { text: `${formatDay(last)} `, tag: say('terlambat', { hari }), tone: 'bad' }
-    : formatDay(last)
 }

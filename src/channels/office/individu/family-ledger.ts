@@ -9,14 +9,18 @@ import { monthOf } from '../../../core/periode/wib.ts'
 import type { Cell, Section } from '../../../core/perkara/look.ts'
 import { type Family, peopleOf } from '../../../records/individu/public.ts'
 import { isDecidedMonthly, PROGRAMS, SERVED } from '../../../core/aturan/load-programs.ts'
-import { type Aid, findPlainRecipients, formatProgram } from '../../../administration/loket/family-aid.ts'
+import {
+  type Aid,
+  findPlainRecipients,
+  formatProgram,
+  formatShortProgram,
+} from '../../../administration/loket/family-aid.ts'
 import { wordsIn, fill } from '../../../platform/lib/words/words.ts'
 import { type Correction, deductionOf, findCorrectionsOf } from '../../../core/kepesertaan/hak/corrections.ts'
 import { listPeriod, MONTHS_IN } from '../../../core/aturan/owed-months.ts'
 import { findOwedDecisionsOf, type OwedDecision } from '../../../core/kepesertaan/hak/owed-decisions.ts'
 import { linkOwedCorrection } from '../../../benefits/pembayaran/public.ts'
-
-const MOST_ROWS = 24
+import type { DatedRow } from './history.ts'
 
 /** An entry as this family's page tells it. `dialihkan`: the place went to another family. */
 interface Told extends Omit<Entry, 'sebab' | 'kode_desa'> {
@@ -27,8 +31,12 @@ interface Told extends Omit<Entry, 'sebab' | 'kode_desa'> {
   deduction?: number
 }
 
-/** Why the family is paid what it is: the ledger's entries, newest first. Not for neighbours in the village office. */
-export async function lookLedger(act: Act, family: Family, { receives }: Aid): Promise<Section[]> {
+/** Why the family is paid what it is: the ledger's entries, and the links to correct them. Not for the village. */
+export async function lookLedger(
+  act: Act,
+  family: Family,
+  { receives }: Aid,
+): Promise<{ history: DatedRow[]; links: Section[] }> {
   const people = peopleOf(family).flatMap(({ records }) => records)
   const own = family.keluarga_id === null ? people : [family.keluarga_id, ...people]
   const left = receives.flatMap(({ isFollowed, keluarga_id }) => (isFollowed && keluarga_id) || [])
@@ -53,27 +61,19 @@ export async function lookLedger(act: Act, family: Family, { receives }: Aid): P
       (a, b) =>
         b.periode.localeCompare(a.periode) || a.program.localeCompare(b.program) || b.urutan - a.urutan,
     )
-  const links = lookOwedLinks(act, family, receives, entries)
-  if (told.length === 0) return links
-  const rows = told
-    .slice(0, MOST_ROWS)
-    .map((one) => [
-      formatPeriode(monthOf(one.periode)),
-      formatProgram(one.program),
-      say(`riwayat_hak.sebab.${one.sebab}`),
-      formatPayee(family, one),
-      one.berjalan ? formatAmount(act, one, hasAmount(one)) : '',
-    ])
-  const title =
-    told.length > MOST_ROWS ? say('riwayat_hak.terbaru', { jumlah: MOST_ROWS }) : say('riwayat_hak.judul')
-  const columns = [
-    say('riwayat_hak.bulan'),
-    say('label.program'),
-    say('riwayat_hak.perubahan'),
-    say('riwayat_hak.penerima'),
-    say('riwayat_hak.besaran'),
-  ]
-  return [{ title, columns, rows }, ...links]
+  const history = told.map(
+    (one): DatedRow => ({
+      hari: monthOf(one.periode),
+      icon: 'list-checks',
+      text: `${formatShortProgram(one.program)} · ${say(`riwayat_hak.sebab.${one.sebab}`)}`,
+      notes: [
+        formatPeriode(monthOf(one.periode)),
+        formatPayee(family, one),
+        one.berjalan ? formatAmount(act, one, hasAmount(one)) : '',
+      ],
+    }),
+  )
+  return { history, links: lookOwedLinks(act, family, receives, entries) }
 }
 
 /** Those of a period's corrections that changed what is owed. They sort after their list's entries. */

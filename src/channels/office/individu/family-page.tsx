@@ -1,68 +1,79 @@
-import type { KeperluanOrang } from '../../../platform/audit/keperluan.ts'
+import type { ComponentChildren, VNode } from 'preact'
 import { say } from '../../../platform/lib/language.ts'
-import type { Section } from '../../../core/perkara/look.ts'
+import { PageHeading } from '../../../platform/web/office/page-heading.tsx'
+import type { Cell, Section } from '../../../core/perkara/look.ts'
 import type { Member } from '../../../records/individu/public.ts'
-import { Marked } from '../../../platform/web/in-language.tsx'
 import { Sections } from '../../../core/perkara/sections.tsx'
 import type { FamilyAct } from '../../../administration/loket/family-acts.ts'
-import type { Startable } from './person-acts.ts'
-import { Changes, personHref } from './person-page.tsx'
 import { shownName } from '../../../core/penduduk/individu.ts'
+import type { KeperluanOrang } from '../../../platform/audit/keperluan.ts'
+import type { FactTile } from './fact-tiles.ts'
+import type { DatedRow, SummaryRow } from './history.ts'
+import type { Startable } from './person-acts.ts'
+import { personHref } from './person-page.tsx'
+import { groupPersonActs, RecordMenus } from './record-menus.tsx'
+import { FoldedSections, JoinedCells, Summary, Waiting } from './summary-parts.tsx'
 
 interface FamilyProps {
   title: string
+  address: readonly Cell[]
   /** The member whom `personActs` are about. */
   person: Member
   keperluan: KeperluanOrang
+  hasAid: boolean
   familyActs: readonly FamilyAct[]
   personActs: readonly Startable[]
-  /** Where they live, and the aid: they stand side by side. */
-  answers: readonly Section[]
-  /** Who collects, how much, and what is still owed. */
-  payment: readonly Section[]
-  /** What visits found about who belongs to it. */
-  findings: readonly Section[]
-  open: Section
-  work: readonly Section[]
-  members: Section
-  details: readonly Section[]
+  prints: readonly Section[]
+  tiles: readonly FactTile[]
+  /** Needs, held notes, who collects, what is owed, and what visits found. */
+  warnings: readonly Section[]
+  waiting: readonly SummaryRow[]
+  members: ComponentChildren
+  sections: readonly Section[]
+  folded: readonly Section[]
+  history: readonly DatedRow[]
 }
 
-/** The answers for the counter come first, then the members and the acts, then house and history. */
-export function FamilyPage(props: FamilyProps) {
-  const { title, person, keperluan, familyActs, personActs, answers, findings, open, members, details } =
-    props
+/** The answers for the counter come first, then what waits and the members, beside the history. */
+export function FamilyPage(props: FamilyProps): VNode {
+  const { person, familyActs, waiting } = props
   const { individu_id, status_hidup, isSealed, fakta } = person
+  const nama = shownName(fakta)
+  const href = personHref(individu_id, props.keperluan)
+  const lead: Cell[] = [
+    isSealed ? { text: '', tag: say('orang.dilindungi'), tone: 'info' } : '',
+    // who is no member any more has no row that leads to their page
+    status_hidup === 'hidup' ? '' : { text: nama, href, tag: say(`orang.${status_hidup}`), tone: 'warn' },
+    ...props.address,
+  ]
+  const isIdle = !props.hasAid && waiting.length === 0
+  const next = familyActs.find(({ tindakan }) => isIdle && tindakan === 'proposeKeluarga')
+  const links = familyActs
+    .filter((one) => one !== next)
+    .map((one) => ({ href: one.href, text: say(one.tindakan) }))
+  const groups = [
+    { title: say('keluarga.sekeluarga'), links },
+    ...groupPersonActs(props.personActs, individu_id, say('keluarga.untuk', { nama })),
+  ]
   return (
     <div class="family">
-      <div class="row">
-        <h1>{title}</h1>
-        {isSealed && <span class="tag info">{say('orang.dilindungi')}</span>}
-        {status_hidup !== 'hidup' && (
-          <span class="tag warn">
-            <Marked text={shownName(fakta)} />: {say(`orang.${status_hidup}`)}
-          </span>
-        )}
-        {familyActs.map(({ href, tindakan }, n) => (
-          <a class={n === 0 ? 'button last' : 'button quiet'} href={href}>
-            {say(tindakan)}
+      <PageHeading title={props.title} lead={<JoinedCells cells={lead} />}>
+        {next && (
+          <a class="button" href={next.href}>
+            {say(next.tindakan)}
           </a>
-        ))}
-      </div>
-      <div class="answers">
-        <Sections sections={answers} />
-      </div>
-      <Sections sections={[...props.payment, ...findings, open, members]} />
-      <Changes acts={personActs} individu_id={individu_id}>
-        <a href={personHref(individu_id, keperluan)}>{say('keluarga.untuk', { nama: shownName(fakta) })}</a>
-      </Changes>
-      <Sections sections={[...props.work, ...details]} />
-      {!isSealed && members.rows.length > 0 && (
-        <p>
-          <a href={`/petugas/keluarga/${individu_id}/dtsen?keperluan=${keperluan}`}>{say('dtsen.lembar')}</a>
-        </p>
-      )}
-      {!isSealed && <p class="hint">{say('keluarga.tanpa_dilindungi')}</p>}
+        )}
+        <RecordMenus groups={groups} prints={props.prints} />
+      </PageHeading>
+      <Summary tiles={props.tiles} history={props.history}>
+        <Sections sections={props.warnings} />
+        <Waiting rows={waiting} />
+        {props.members}
+        <Sections sections={props.sections} />
+        <FoldedSections sections={props.folded} />
+        {waiting.length === 0 && <p class="hint">{say('keluarga.tanpa_kasus')}</p>}
+        {!isSealed && <p class="hint">{say('keluarga.tanpa_dilindungi')}</p>}
+      </Summary>
     </div>
   )
 }

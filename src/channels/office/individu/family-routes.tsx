@@ -1,5 +1,4 @@
 import type { FastifyInstance } from 'fastify'
-import { markSilenced } from '../../../core/perkara/protection/mark-silenced.ts'
 import { Type } from 'typebox'
 import type { Act } from '../../../platform/audit/act.ts'
 import { KEPERLUAN_ORANG, type KeperluanOrang } from '../../../platform/audit/keperluan.ts'
@@ -9,6 +8,7 @@ import { Uuid } from '../../../core/perkara/fields.ts'
 import { PERAN_CARI } from '../../../core/petugas/petugas.ts'
 import {
   type Family,
+  findRank,
   findRecordBulk,
   getFamily,
   lookCatatanBantuan,
@@ -20,10 +20,10 @@ import {
 import { addPage, type Shown } from '../../../platform/http/add-page.ts'
 import type { OfficeDeps } from '../frame/office.ts'
 import { findFamilyActs } from '../../../administration/loket/family-acts.ts'
-import { findAid, lookAid } from '../../../administration/loket/family-aid.ts'
+import { findAid, formatAidLines, listAidLines } from '../../../administration/loket/family-aid.ts'
 import { lookBundles } from './family-cases.ts'
 import { FamilyPage } from './family-page.tsx'
-import { lookBackground, lookMembers, lookSummary } from './look-family.ts'
+import { lookAddress, lookBackground, lookFamilyPrints } from './look-family.ts'
 import { findPersonActs } from './person-acts.ts'
 import { askPurpose, offerEmergency } from './person-page.tsx'
 import { isSealedFrom } from './person-routes.tsx'
@@ -33,6 +33,11 @@ import { lookAmounts } from '../../../administration/loket/family-amounts.ts'
 import { lookBalance, lookLocalBalance } from '../../../administration/loket/family-balance.ts'
 import type { OpenWork } from '../../../core/work/read-work.ts'
 import { lookFamilyWork } from './family-work.ts'
+import { dateOf } from '../../../core/periode/wib.ts'
+import { formatAidTile, formatDesilTile, formatInsuranceTile, formatPaidTile } from './fact-tiles.ts'
+import { FamilyMembers } from './family-members.tsx'
+import { formatPaymentRow, listPaymentHistory } from './history.ts'
+import { lookReportedDeaths } from './reported-deaths.ts'
 
 /**
  * GET /petugas/keluarga/:keluarga_id: what a family is asked about at the counter. It takes a member's id too, and then offers the
@@ -55,7 +60,7 @@ export function addFamilyPage(scope: FastifyInstance, deps: OfficeDeps): void {
   })
 }
 
-/** The family's own buttons do the same for several members. */
+/** The family's own acts do the same for several members. */
 const BY_FAMILY: readonly string[] = ['proposePerson', 'startPbi']
 
 async function showFamily(
@@ -68,33 +73,53 @@ async function showFamily(
   const { person, members } = family
   await recordOpened(act, peopleOf(family), keperluan, person)
   const aid = await findAid(act, family)
+  const lines = listAidLines(act, family, aid)
+  const payments = listPaymentHistory(act, aid)
+  const ranks = await findRank(act, family.keluarga_id, family.kode_kabkota)
   const bundles = await lookBundles(act, deps, family)
+  const background = await lookBackground(act, family, aid)
+  const balances = [...(await lookBalance(act, family, aid)), ...(await lookLocalBalance(act, aid))]
+  const folded = [
+    formatAidLines(lines),
+    ...(await lookAmounts(act, family, aid)),
+    ...balances.filter(({ isFolded }) => isFolded),
+    ...background.details,
+  ]
   const personActs = await findPersonActs(act, deps, person)
+  const people = members.length > 0 ? members : [person]
   const title = say('keluarga.judul', { nama: shownName((members[0] ?? person).fakta) })
   const body = (
     <FamilyPage
       title={title}
+      address={await lookAddress(act, family, deps.wilayah)}
       person={person}
       keperluan={keperluan}
-      work={lookFamilyWork(work, family.keluarga_id)}
+      hasAid={lines.some(({ isReceived }) => isReceived)}
       familyActs={await findFamilyActs(act, family, aid)}
       personActs={personActs.filter(({ tindakan }) => person.isSealed || !BY_FAMILY.includes(tindakan))}
-      answers={[
-        ...(await lookFamilyAkomodasi(act, members.length > 0 ? members : [person])),
-        ...(await markSilenced(act, [await lookSummary(act, family, deps.wilayah)])),
-        lookAid(act, family, aid),
+      prints={lookFamilyPrints(act, family, ranks, keperluan)}
+      tiles={[
+        formatAidTile(say('keluarga.bantuan'), lines),
+        formatPaidTile(lines, payments),
+        formatDesilTile(ranks),
+        formatInsuranceTile(people, aid),
+      ]}
+      warnings={[
+        ...(await lookFamilyAkomodasi(act, people)),
         ...(await lookCatatanBantuan(act, person, aid.withheld)),
-      ]}
-      payment={[
         ...(await lookKuasa(act, members)),
-        ...(await lookAmounts(act, family, aid)),
-        ...(await lookBalance(act, family, aid)),
-        ...(await lookLocalBalance(act, aid)),
+        ...balances.filter(({ isFolded }) => !isFolded),
+        ...(await lookFamilyFindings(act, family)),
       ]}
-      findings={await lookFamilyFindings(act, family)}
-      open={bundles.open}
-      members={lookMembers(act, family, keperluan)}
-      details={[...bundles.ended, ...(await lookBackground(act, family, aid))]}
+      waiting={[
+        ...(await lookReportedDeaths(act, family)),
+        ...bundles.open,
+        ...lookFamilyWork(act, work, family.keluarga_id),
+      ]}
+      members={<FamilyMembers members={members} aid={aid} keperluan={keperluan} today={dateOf(act.now)} />}
+      sections={[...bundles.typed, ...background.others]}
+      folded={folded}
+      history={[...bundles.ended, ...payments.map(formatPaymentRow), ...background.history]}
     />
   )
   return { title, body }

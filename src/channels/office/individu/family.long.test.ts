@@ -61,13 +61,15 @@ test('the page says who, where, the decile, each programme once and its last pay
   const page = await read('budi', family.keluarga_id)
   assert.match(page, /Keluarga Bapak Amanah .*Keluarga: 5 orang .*Bapak Amanah .*Ibu Amanah .*Sulung/)
   assert.equal(page.match(/Sulung/g)?.length, 1, 'members are listed once')
+  assert.match(page, /Kampung Sawah RT 2 RW 5, Pondok Rajeg, Cibinong .*Desil 2 DTSEN.* 5 dari 5 terdaftar/)
   assert.match(
     page,
-    /Kampung Sawah RT 2 RW 5, Pondok Rajeg, Cibinong Terdaftar 5 dari 5 orang Desil 2 \(DTSEN/,
+    /\(PKH\) keluarganya menerima 5 Oktober 2026, Rp600\.000 November 2026: GAGAL OMSPAN .*Tidak ada kasus yang berjalan/,
   )
   assert.match(
     page,
-    /\(PKH\) keluarganya menerima 5 Oktober 2026, Rp600\.000 November 2026: GAGAL OMSPAN Kasus yang berjalan: tidak ada/,
+    /Bantuan PKH Terakhir dibayar 5 Oktober 2026 PKH, Rp600\.000 PKH, November 2026: GAGAL OMSPAN Desil/,
+    'a failed payment is not folded away',
   )
 })
 
@@ -79,9 +81,9 @@ test('the village reads listing, decile and aid, but no reason, amount, health o
   const page = await read('rina', family.keluarga_id)
   assert.match(
     page,
-    /5 dari 5 orang Desil 3 .*\(BPNT\) keluarganya menerima 5 Oktober 2026 Kasus yang berjalan: tidak ada/,
+    /Desil 3 .*5 dari 5 terdaftar .*\(BPNT\) keluarganya menerima 5 Oktober 2026 Tidak ada kasus/,
   )
-  assert.doesNotMatch(page, /EXCLUDE|Rp|Kesejahteraan/)
+  assert.doesNotMatch(page, /EXCLUDE|Rp|Riwayat/)
   assert.doesNotMatch(await read('rina', family.of('Ibu'), 'individu'), /PBI-JKN/)
   const statusOf = async (who: OfficerName) =>
     (await ask(who, 'GET', `/petugas/keluarga/${family.keluarga_id}`)).statusCode
@@ -96,7 +98,7 @@ test('seven open cases are one line, one visit is one row, and nobody is told to
   const page = await read('budi', family.keluarga_id)
   assert.match(
     page,
-    /Paling lambat Usulan: BPNT, PKH semuanya, 5 orang [\w ]+ petugas lapangan 20 Nov Rujukan NIK semuanya/,
+    /berjalan Usulan: BPNT, PKH semuanya, 5 orang · [\w ]+ · giliran: petugas lapangan paling lambat 20 Nov Rujukan NIK semuanya/,
   )
   assert.doesNotMatch(page, /Usulkan keluarga ini|Usulkan masuk daftar/)
   assert.doesNotMatch(await read('budi', family.of('Ibu'), 'individu'), /Ajukan usulan|Usulkan masuk daftar/)
@@ -109,8 +111,57 @@ test('seven open cases are one line, one visit is one row, and nobody is told to
     )
   }
   const visited = await read('budi', family.keluarga_id)
-  assert.deepEqual(visited.match(/November 2026 (Kunjungan|Keadaan rumah)/g), ['November 2026 Kunjungan'])
-  assert.match(visited, /dicatat\. Memenuhi 1 dari 1 kriteria/)
+  assert.deepEqual(visited.match(/November 2026 · (Kunjungan|Keadaan rumah)/g), ['November 2026 · Kunjungan'])
+  assert.match(visited, /Kunjungan · Memenuhi 1 dari 1 kriteria/)
+})
+
+async function recordAid(
+  individu_id: string,
+  program_bantuan: string,
+  status_kepesertaan: string,
+  mulai: string,
+): Promise<void> {
+  const sent = {
+    individu_id,
+    program_bantuan,
+    status_kepesertaan,
+    mulai,
+    bukti: 'Kartunya.',
+    peristiwa_id: randomUUID(),
+  }
+  const { statusCode, body } = await ask('budi', 'POST', '/api/v1/individu/recordKepesertaan', sent)
+  assert.equal(statusCode, 200, body)
+  await confirmNotes(regency)
+}
+
+test('the tiles count only what is received, and insurance without a record is unknown', async () => {
+  const family = await createFive(regency, 'Jujur')
+  await recordAid(family.of('Bapak'), 'PKH', 'berhenti', '2026-09-01')
+  await recordAid(family.of('Bapak'), 'PBI', 'ikut', '2026-08-01')
+  await recordAid(family.of('Ibu'), 'PBI', 'berhenti', '2026-08-01')
+  const page = await read('budi', family.keluarga_id)
+  assert.match(page, /Bantuan kini tidak tercatat menerima PKH: berhenti Terakhir dibayar belum ada laporan/)
+  assert.match(page, /PBI 1 dari 5 1 orang: berhenti 3 orang: belum diketahui/)
+  assert.match(page, /belum ada PBI Ibu Jujur .* PBI: berhenti Sulung/)
+  assert.match(await read('budi', family.of('Bapak'), 'individu'), /Jaminan kesehatan PBI terjamin/)
+  assert.match(await read('budi', family.of('Bayi'), 'individu'), /Jaminan kesehatan PBI belum diketahui/)
+})
+
+test('one history has payments, changes and visits by date, and folds the older ones', async () => {
+  const family = await createFive(regency, 'Kurnia')
+  await payFive(regency, family, 'BPNT', ['dibayar', 'gagal_omspan'])
+  await recordAid(family.of('Tengah'), 'PIP', 'ikut', '2026-10-20')
+  for (const [one, mulai] of [
+    ['Bapak', '2025-03-01'],
+    ['Ibu', '2024-03-01'],
+    ['Sulung', '2023-03-01'],
+  ] as const)
+    await recordAid(family.of(one), 'PBI', 'ikut', mulai)
+  await visit(regency, uuidFrom(await propose(family, ['Bayi']), family.of('Bayi')), 'asep')
+  assert.match(
+    await read('budi', family.keluarga_id),
+    /Riwayat Kunjungan.* Sembako: GAGAL OMSPAN.* 20 Oktober 2026.* Sembako: dibayar.* 5 Oktober 2026.* 1 Maret 2025.* catatan sebelumnya.* 1 Maret 2024.* 1 Maret 2023/,
+  )
 })
 
 test('the purpose is asked once, for family and members, and everybody shown counts toward the hour', async () => {
@@ -138,8 +189,9 @@ test('somebody without a family gets the same first screen', async () => {
   await act(regency, 'sistem', (a) => createIndividuBulk(a, [alone]))
   assert.match(
     await read('budi', alone.individu_id),
-    /Keluarga: 1 orang .*belum terdaftar Desil belum ada Bantuan: belum ada yang tercatat/,
+    /Bantuan belum ada yang tercatat Terakhir dibayar belum ada laporan Desil belum diketahui Jaminan kesehatan PBI belum diketahui Keluarga: 1 orang belum terdaftar/,
   )
+  assert.match(await htmlOf('budi', alone.individu_id), /<a class="button"[^>]*>Usulkan keluarga ini/)
 })
 
 for (const [nama, relative] of [
@@ -191,7 +243,7 @@ test('a case on the special path shows only when its own person is asked for, an
     await read('rina', warga.individu_id),
   ]
   assert.deepEqual(
-    pages.map((page) => page.includes('Kasus yang berjalan: tidak ada')),
+    pages.map((page) => page.includes('Tidak ada kasus yang berjalan')),
     [false, true, true],
   )
 })
@@ -201,7 +253,7 @@ test('an amount, which counts the members, is left out when one of them is seale
   await payFive(regency, family, 'PKH', ['dibayar'])
   await seal(family.of('Tengah'))
   const page = await read('sri', family.keluarga_id)
-  assert.match(page, /4 dari 4 orang .*menerima 5 Oktober 2026/)
+  assert.match(page, /4 dari 4 terdaftar .*menerima 5 Oktober 2026/)
   assert.doesNotMatch(page, /Rp/)
 })
 

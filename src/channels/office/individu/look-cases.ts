@@ -1,23 +1,25 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { NEIGHBOURS } from '../../../platform/db/protection.ts'
-import { findKeluarga, listFotoHunian, type Person } from '../../../records/individu/public.ts'
+import { listFotoHunian, type Person } from '../../../records/individu/public.ts'
 import { nameOfTarget, tellOwed } from '../../../benefits/kelayakan/public.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { kodeOf } from '../../../platform/lib/uuid.ts'
 import { findLines } from '../../../benefits/penetapan/public.ts'
-import { formatPeriode } from '../../../core/periode/calendar.ts'
-import type { Cell, Section } from '../../../core/perkara/look.ts'
+import { formatPeriode, formatTanggal } from '../../../core/periode/calendar.ts'
+import { dateOf, lastOf, monthOf } from '../../../core/periode/wib.ts'
+import type { Cell, Link, Section } from '../../../core/perkara/look.ts'
 import { isQuietSql } from '../../../core/perkara/citizen/quiet.ts'
 import { findAlasan } from '../../../core/aturan/find-alasan.ts'
 import { PERAN_FOTO } from '../../../core/foto/foto.ts'
 import { type Foto, listFoto } from '../../../intake/usulan/public.ts'
-import { formatDay } from '../../../core/periode/clock.ts'
+import { daysUntil, formatDay } from '../../../core/periode/clock.ts'
 import { REAKTIVASI } from '../../../benefits/pbi/grounds.ts'
 import { isOffered } from '../../../core/perkara/act-roles.ts'
 import { kindsOf } from '../../../core/perkara/office/declared.ts'
 import type { OfficeDeps } from '../frame/office.ts'
 import { isShownSql } from '../../../core/perkara/hidden-steps.ts'
+import type { DatedRow, SummaryRow } from './history.ts'
 
 /** The oldest month with decisions in the database. */
 const FIRST_MONTH = '2022-01'
@@ -60,41 +62,46 @@ const OPEN_KINDS: readonly string[] = [
 export async function lookCases(
   act: Act,
   deps: OfficeDeps,
-  person: Person,
+  person: Person & { keluarga_id: string | null },
   before: Date | null,
-): Promise<Section[]> {
+): Promise<{ open: SummaryRow[]; ended: DatedRow[]; owed: Section[]; photos: Section[] }> {
   const kinds = kindsOf(deps.acts)
   const rows = await readCases(act, deps, person, before)
   const isOpen = ({ jenis, status, tenggat }: CaseRow) =>
     before === null
       ? tenggat !== null
       : kinds.some(({ kind }) => kind.jenis === jenis && Object.hasOwn(kind.tempo, status))
-  const open = rows.filter(isOpen)
-  const ended = rows.filter((row) => !isOpen(row))
+  const open = rows.filter(isOpen).map((row): SummaryRow => {
+    const notes = [say(`status.${row.status}`), say('orang.masuk', { hari: formatDay(row.created_at) })]
+    return { ...linkCase(row), icon: 'clock', notes, end: before ? '' : formatCaseDue(act, [row]) }
+  })
+  const ended = rows
+    .filter((row) => !isOpen(row))
+    .map((row): DatedRow => {
+      const hari = dateOf(row.waktu)
+      return {
+        ...linkCase(row),
+        hari,
+        icon: 'file-text',
+        notes: [formatTanggal(hari), say(`status.${row.status}`)],
+      }
+    })
   const isNeighbour = NEIGHBOURS.includes(act.actor.peran)
-  const sections = [
-    {
-      title: say('orang.berjalan'),
-      columns: ['kasus', 'keadaan', 'masuk'].map((key) => say(`kolom.${key}`)),
-      rows: open.map((row) => [...tellCase(row), formatDay(row.created_at)]),
-    },
-    {
-      title: say('orang.keputusan'),
-      columns: ['kasus', 'keadaan', 'tanggal'].map((key) => say(`kolom.${key}`)),
-      rows: [
-        ...ended.map((row) => [...tellCase(row), formatDay(row.waktu)]),
-        ...(isNeighbour ? [] : await tellLines(act, person, before)),
-      ],
-    },
-  ]
-  const shown = sections.filter((one) => one.rows.length > 0)
-  if (before) return shown
-  const owed = isNeighbour ? [] : await tellOwed(act, person)
-  return [
-    ...shown,
-    ...(owed.length > 0 ? [{ title: say('orang.terutang'), rows: owed }] : []),
-    ...(await lookPhotos(act, person, rows)),
-  ]
+  const owed = isNeighbour || before ? [] : await tellOwed(act, person)
+  return {
+    open,
+    ended: [...ended, ...(isNeighbour ? [] : await tellLines(act, person, before))],
+    owed: owed.length > 0 ? [{ title: say('orang.terutang'), rows: owed }] : [],
+    photos: before ? [] : await lookPhotos(act, person, rows),
+  }
+}
+
+/** The earliest deadline of these open cases. */
+export function formatCaseDue({ now }: Act, cases: readonly Pick<CaseRow, 'tenggat'>[]): Cell {
+  const last = lastOf(new Date(Math.min(...cases.flatMap(({ tenggat }) => tenggat?.getTime() ?? []))))
+  const hari = -daysUntil(now, last)
+  const text = say('keluarga.sampai', { hari: formatDay(last) })
+  return hari > 0 ? { text, tag: say('terlambat', { hari }), tone: 'bad' } : text
 }
 
 /** Each case of these records that this role may read, with its last step, or the last one before an instant. Newest first. */
@@ -125,10 +132,12 @@ export async function readCases(
 }
 
 /** The photos of the home: those of the newest visit without a case, else of the newest case, for roles that may see them. */
-async function lookPhotos(act: Act, person: Person, cases: readonly CaseRow[]): Promise<Section[]> {
+async function lookPhotos(
+  act: Act,
+  { keluarga_id, kode_kabkota }: { keluarga_id: string | null; kode_kabkota: string },
+  cases: readonly CaseRow[],
+): Promise<Section[]> {
   if (!PERAN_FOTO.includes(act.actor.peran)) return []
-  const { kode_kabkota } = person
-  const keluarga_id = await findKeluarga(act, person)
   const seen = keluarga_id === null ? [] : await listFotoHunian(act, { keluarga_id, kode_kabkota })
   if (seen.length > 0)
     return [
@@ -156,21 +165,21 @@ function tellPhotos(
   return { title: say('foto.rumah'), rows }
 }
 
-function tellCase({ perkara_id, jenis, status }: CaseRow): Cell[] {
-  const text = `${say(`jenis.${jenis}`)} ${kodeOf(perkara_id)}`
-  return [{ text, href: `/petugas/kasus/${perkara_id}` }, say(`status.${status}`)]
+function linkCase({ perkara_id, jenis }: CaseRow): Link {
+  return { text: `${say(`jenis.${jenis}`)} ${kodeOf(perkara_id)}`, href: `/petugas/kasus/${perkara_id}` }
 }
 
 async function tellLines(
   act: Act,
   { records, kode_kabkota }: Person,
   before: Date | null,
-): Promise<Cell[][]> {
+): Promise<DatedRow[]> {
   const whose = { individu_ids: records, kode_kabkota, since: FIRST_MONTH }
   const lines = await findLines(act, { ...whose, ...(before && { before }) })
-  return lines.map(({ program, alasan, periode }) => [
-    nameOfTarget(program),
-    findAlasan(alasan, program).kata,
-    formatPeriode(periode),
-  ])
+  return lines.map(({ program, alasan, periode }) => ({
+    hari: monthOf(periode),
+    icon: 'list-checks',
+    text: nameOfTarget(program),
+    notes: [formatPeriode(periode), findAlasan(alasan, program).kata],
+  }))
 }

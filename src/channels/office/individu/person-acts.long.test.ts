@@ -36,14 +36,13 @@ const open = (id: string, who: OfficerName = 'budi') =>
   mainOf(who, `/petugas/individu/${id}?keperluan=dilayani`)
 const textOf = (page: string) => page.replaceAll(/<[^>]+>/g, ' ').replaceAll(/\s+/g, ' ')
 
-test('a man who got his NIK later is nowhere told to get one, and has four buttons at most', async () => {
+test('a man who got his NIK later is nowhere told to get one, and the menu begins with four acts at most', async () => {
   const without = await open(await createWith('Pak Darto', { jenis_kelamin: 'L' }))
-  assert.match(without, /class="plain" href="[^"]+openRujukan/)
+  assert.match(without, /Paling sering<\/p>(<a [^>]+>[^<]+<\/a>)*<a href="[^"]+openRujukan/)
   const page = await open(await createWith('Pak Imam', { jenis_kelamin: 'L', nik: '3201010101610001' }))
   assert.doesNotMatch(page, /urus NIK|openRujukan/i)
-  const buttons = [...page.matchAll(/<a class="(?:plain|button)"[^>]*>([^<]+)/g)].map(([, text]) => text)
-  assert.deepEqual(buttons, ['Usulkan masuk daftar', 'Perbaiki data', 'Catat laporan kematian'])
-  assert.match(page, /<details><summary>Pindah dan keluarga.*moveIndividu/)
+  assert.match(textOf(page), /Paling sering Usulkan masuk daftar Perbaiki data Catat laporan kematian Kawin/)
+  assert.match(page, /<p>Pindah dan keluarga.*moveIndividu/)
 })
 
 test('where a programme waits for a NIK, a man who has one reads what is really missing', async () => {

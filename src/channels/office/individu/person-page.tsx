@@ -1,12 +1,26 @@
-import type { ComponentChildren } from 'preact'
+import type { VNode } from 'preact'
 import { KEPERLUAN_ORANG, type KeperluanOrang } from '../../../platform/audit/keperluan.ts'
 import { say } from '../../../platform/lib/language.ts'
+import type { OfficeIconName } from '../../../platform/web/office/office-icon.tsx'
+import { PageHeading } from '../../../platform/web/office/page-heading.tsx'
+import { ButtonRow, FoldRow, RowList } from '../../../platform/web/office/row.tsx'
 import { familyHref } from '../../../core/penduduk/keluarga/family-href.ts'
-import type { Look } from '../../../core/perkara/look.ts'
+import type { Cell, Section } from '../../../core/perkara/look.ts'
 import { FotoForm } from '../case/foto-form.tsx'
 import type { Shown } from '../../../platform/http/add-page.ts'
 import { Sections } from '../../../core/perkara/sections.tsx'
+import type { FactTile } from './fact-tiles.ts'
+import type { DatedRow, SummaryRow } from './history.ts'
 import type { Startable } from './person-acts.ts'
+import { groupPersonActs, RecordMenus } from './record-menus.tsx'
+import { FoldedSections, JoinedCells, Summary, Waiting } from './summary-parts.tsx'
+
+const PURPOSE_ICONS: Readonly<Record<KeperluanOrang, OfficeIconName>> = {
+  dilayani: 'user',
+  dikunjungi: 'map-pin',
+  diperiksa: 'file-text',
+  diperbaiki: 'pencil',
+}
 
 export function personHref(individu_id: string, keperluan: KeperluanOrang): string {
   return `/petugas/individu/${individu_id}?keperluan=${keperluan}`
@@ -17,105 +31,22 @@ export function askPurpose(): Shown {
   const title = say('orang.untuk_apa')
   const body = (
     <>
-      <h1>{title}</h1>
-      <p>{say('orang.dicatat')}</p>
-      <form class="row">
-        {KEPERLUAN_ORANG.map((keperluan) => (
-          <button class="send" name="keperluan" value={keperluan}>
-            {say(`keperluan.${keperluan}`)}
-          </button>
-        ))}
+      <PageHeading title={title} lead={say('orang.dicatat')} />
+      <form class="card purposes">
+        <RowList>
+          {KEPERLUAN_ORANG.map((one) => (
+            <ButtonRow
+              name="keperluan"
+              value={one}
+              icon={PURPOSE_ICONS[one]}
+              title={say(`keperluan.${one}`)}
+            />
+          ))}
+        </RowList>
       </form>
     </>
   )
   return { title, body }
-}
-
-/** What most people come to the counter for, in this order. */
-const FIRST: readonly string[] = [
-  'proposePerson',
-  'recordInterview',
-  'openRujukan',
-  'correctIndividu',
-  'reportKelahiran',
-  'tellKematian',
-]
-const MOST_BUTTONS = 4
-
-/** The other acts, by what they are about. One that is not named here is about the data, or about aid if it opens a case. */
-const GROUPS: Readonly<Record<string, readonly string[]>> = {
-  'orang.peristiwa': [
-    'reportKelahiran',
-    'tellKematian',
-    'recordPerkawinan',
-    'recordPerceraian',
-    'recordSekolah',
-    'recordKehamilan',
-    'recordDisabilitas',
-  ],
-  'orang.pindah_rumah': [
-    'addAnggota',
-    'joinKeluarga',
-    'leaveKeluarga',
-    'shareHunian',
-    'moveIndividu',
-    'sendPindah',
-    'recordPindahKeluar',
-    'recordPindahMasuk',
-    'recordKepergian',
-    'recordKepulangan',
-  ],
-  'orang.bantuan': ['recordPerawatan', 'recordKepesertaan', 'typeJawaban', 'recordKuasa'],
-  'orang.ubah': ['openAkses', 'issueKartu'],
-}
-
-/** A few buttons, and below them the rarer acts, folded by subject. `children` say whom they are about. */
-export function Changes(props: {
-  acts: readonly Startable[]
-  individu_id: string
-  children?: ComponentChildren
-}) {
-  const { acts, individu_id, children } = props
-  const first = FIRST.flatMap((name) => acts.filter(({ tindakan }) => tindakan === name)).slice(
-    0,
-    MOST_BUTTONS,
-  )
-  const titles = Object.keys(GROUPS)
-  const groups = Map.groupBy(
-    acts.filter((one) => !first.includes(one)),
-    ({ noun, tindakan }) =>
-      titles.find((title) => GROUPS[title]?.includes(tindakan)) ??
-      (noun === 'individu' ? 'orang.ubah' : 'orang.bantuan'),
-  )
-  const hrefOf = ({ noun, tindakan }: Startable) => `/petugas/${noun}/${tindakan}?individu_id=${individu_id}`
-  return (
-    <nav class="card changes" id="catat" aria-label={say('orang.catat')}>
-      {(first.length > 0 || children) && (
-        <p class="row">
-          {children}
-          {first.map((one) => (
-            <a class="plain" href={hrefOf(one)}>
-              {say(one.tindakan)}
-            </a>
-          ))}
-        </p>
-      )}
-      {titles
-        .filter((title) => groups.has(title))
-        .map((title) => (
-          <details>
-            <summary>{say(title)}</summary>
-            <ul>
-              {groups.get(title)?.map((one) => (
-                <li>
-                  <a href={hrefOf(one)}>{say(one.tindakan)}</a>
-                </li>
-              ))}
-            </ul>
-          </details>
-        ))}
-    </nav>
-  )
 }
 
 /** For a verifikator who may not open a sealed person: how to ask for it in an emergency. */
@@ -134,9 +65,8 @@ export function offerEmergency(individu_id: string): Shown {
   return { title: say('darurat.judul'), body, status: 404 }
 }
 
-/** A person in the register, with their data of today or of an earlier day, and the acts that this officer can take. */
-export function PersonPage(props: {
-  look: Look
+interface PersonProps {
+  title: string
   individu_id: string
   keperluan: KeperluanOrang
   /** The day whose data are shown, and today. */
@@ -144,43 +74,68 @@ export function PersonPage(props: {
   today: string
   /** An act on this person was saved just now. */
   isSaved: boolean
-  tags: readonly string[]
+  tags: readonly Cell[]
   acts: readonly Startable[]
+  prints: readonly Section[]
+  tiles: readonly FactTile[]
+  /** What an officer must read before speaking with them. */
+  warnings: readonly Section[]
+  waiting: readonly SummaryRow[]
+  sections: readonly Section[]
+  /** Referrals, with the link to a new one. */
+  services: readonly Section[]
+  folded: readonly Section[]
+  history: readonly DatedRow[]
   /** What happened to a photo that was just sent, '' when none was; null: this officer adds none. */
   foto: string | null
-}) {
-  const { look, individu_id, keperluan, hari, today, isSaved, tags, acts, foto } = props
-  const title = look.title ?? ''
+}
+
+/** A person in the register, with their data of today or of an earlier day, and the acts that this officer can take. */
+export function PersonPage(props: PersonProps): VNode {
+  const { individu_id, keperluan, hari, today, foto } = props
+  const family = { href: familyHref(individu_id, keperluan), text: say('orang.keluarganya') }
+  const groups = [
+    ...groupPersonActs(props.acts, individu_id, say('orang.sering')),
+    ...props.services.map(({ title, next }) => ({ title, links: next ? [next] : [] })),
+  ]
+  const referrals = props.services.flatMap(({ next: _next, ...one }) => (one.rows.length > 0 ? one : []))
+  const day = (
+    <form class="row">
+      <input type="hidden" name="keperluan" value={keperluan} />
+      <label for="hari">{say('orang.pada_hari')}</label>
+      <div>
+        <input type="date" id="hari" name="hari" value={hari} max={today} />
+      </div>
+      <button class="plain">{say('tampilkan')}</button>
+      {hari !== today && <a href={`?keperluan=${keperluan}`}>{say('orang.hari_ini')}</a>}
+    </form>
+  )
   return (
-    <>
-      <div class="row">
-        <h1>{title}</h1>
-        {tags.map((text) => (
-          <span class="tag info">{text}</span>
-        ))}
-        {isSaved && (
+    <div class="family">
+      <PageHeading title={props.title} lead={<JoinedCells cells={[...props.tags, family]} />}>
+        {props.isSaved && (
           <span class="tag good" role="status">
             {say('orang.tersimpan')}
           </span>
         )}
-        <a class="last" href={familyHref(individu_id, keperluan)}>
-          {say('orang.keluarganya')}
-        </a>
-      </div>
-      {acts.length > 0 && <Changes acts={acts} individu_id={individu_id} />}
-      <form class="row">
-        <input type="hidden" name="keperluan" value={keperluan} />
-        <label for="hari">{say('orang.pada_hari')}</label>
-        <div>
-          <input type="date" id="hari" name="hari" value={hari} max={today} />
-        </div>
-        <button class="plain">{say('tampilkan')}</button>
-        {hari !== today && <a href={`?keperluan=${keperluan}`}>{say('orang.hari_ini')}</a>}
-      </form>
-      <div class="facts">
-        <Sections sections={look.sections} />
-      </div>
-      {foto !== null && <FotoForm action={`/petugas/individu/${individu_id}/foto`} result={foto} />}
-    </>
+        <RecordMenus groups={groups} prints={props.prints} />
+      </PageHeading>
+      {hari !== today && day}
+      <Summary tiles={props.tiles} history={props.history}>
+        <Sections sections={props.warnings} />
+        <Waiting rows={props.waiting} />
+        <Sections sections={[...props.sections, ...referrals]} />
+        {hari === today && (
+          <FoldedSections sections={props.folded}>
+            {foto !== null && (
+              <FoldRow title={say('orang.tambah_foto')} isOpen={foto !== ''}>
+                <FotoForm action={`/petugas/individu/${individu_id}/foto`} result={foto} />
+              </FoldRow>
+            )}
+            <FoldRow title={say('orang.hari_lain')}>{day}</FoldRow>
+          </FoldedSections>
+        )}
+      </Summary>
+    </div>
   )
 }

@@ -8,7 +8,7 @@ import { say } from '../../../platform/lib/language.ts'
 import { PERAN_CARI } from '../../../core/petugas/petugas.ts'
 import {
   createSuratTerdaftar,
-  findKeluarga,
+  type Family,
   findPerson,
   findRecord,
   getFamilyOfPerson,
@@ -24,11 +24,10 @@ import {
 } from '../../../records/individu/public.ts'
 import { lookRequested } from '../../../administration/surat/on-request.ts'
 import { lookOwnKelompok } from '../../../records/kelompok/look-kelompok.ts'
-import { formatPeriode } from '../../../core/periode/calendar.ts'
 import { dateOf, endOfDate } from '../../../core/periode/wib.ts'
 import { lookOwnServices } from '../../../benefits/pelayanan/look-welfare.ts'
 import { Tanggal, Uuid } from '../../../core/perkara/fields.ts'
-import type { Section } from '../../../core/perkara/look.ts'
+import type { Cell, Section } from '../../../core/perkara/look.ts'
 import { lookAbsence, lookTemuan } from '../../../benefits/verifikasi/public.ts'
 import {
   findGoneReportsOfRecords,
@@ -43,8 +42,16 @@ import type { OfficeDeps } from '../frame/office.ts'
 import { lookCases } from './look-cases.ts'
 import { findPersonActs, GONE } from './person-acts.ts'
 import { askPurpose, offerEmergency, PersonPage } from './person-page.tsx'
-import { findAid, lookAid } from '../../../administration/loket/family-aid.ts'
+import { findAid, formatAidLines, listAidLines } from '../../../administration/loket/family-aid.ts'
 import { isVillageRegister } from '../../../platform/db/installation/pihak.ts'
+import {
+  type FactTile,
+  formatAidTile,
+  formatInsuranceTile,
+  formatListedTile,
+  formatPaidTile,
+} from './fact-tiles.ts'
+import { type DatedRow, formatEventRow, formatPaymentRow, listPaymentHistory } from './history.ts'
 
 const Query = Type.Object({
   keperluan: Type.Optional(Type.Enum([...KEPERLUAN_ORANG])),
@@ -98,51 +105,90 @@ async function showPerson(
   const today = dateOf(act.now)
   const hari = day === undefined || day > today ? today : day
   const isToday = hari === today
-  const found = await lookPerson(act, person, hari, deps.wilayah)
-  const look = { ...found, sections: await markSilenced(act, found.sections) }
+  const before = isToday ? null : endOfDate(hari)
+  const family = isToday ? await getFamilyOfPerson(act, person) : null
+  // the home and the visits are those of the living members
+  const housed = {
+    ...person,
+    keluarga_id: (person.status_hidup !== 'meninggal' && family?.keluarga_id) || null,
+  }
+  const { title, sections, events } = await lookPerson(act, person, hari, deps.wilayah)
   const report = isToday ? await findOwnReport(act, person) : undefined
-  const isVillage = isVillageRegister(act)
-  const hasLetter = isToday && !isVillage && hasPart(createSuratTerdaftar, act.actor.peran)
-  const sections = [
-    ...(isToday ? await lookAkomodasi(act, person.individu_id) : []),
-    ...(isToday ? await lookAbsence(act, person.individu_id) : []),
-    ...(isToday ? await lookCatatanBantuan(act, person) : []),
-    ...(isToday ? await lookKuasa(act, [person]) : []),
-    ...(isToday ? await lookFamilyAid(act, person) : []),
-    ...(await lookLembar(act, person)),
-    ...(hasLetter ? await lookSurat(act, person) : []),
-    ...look.sections,
-    ...(isToday ? await lookRequested(act, person.individu_id) : []),
-    ...(await lookOwnKelompok(act, person, hari)),
-    ...(await lookCases(act, deps, person, isToday ? null : endOfDate(hari))),
-    ...(isToday && !isVillage ? await lookToday(act, person, report) : []),
-  ]
+  const isRegencyToday = isToday && !isVillageRegister(act)
+  const hasLetter = isRegencyToday && hasPart(createSuratTerdaftar, act.actor.peran)
+  const aid = family ? await lookFamilyAid(act, family) : { tiles: [], sections: [], history: [] }
+  const cases = await lookCases(act, deps, housed, before)
+  const visits = isRegencyToday ? await lookTemuan(act, housed) : []
   const mayAdd =
-    isToday && !isVillage && PHOTOGRAPHERS.includes(act.actor.peran) && !GONE.includes(person.status_hidup)
+    isRegencyToday && PHOTOGRAPHERS.includes(act.actor.peran) && !GONE.includes(person.status_hidup)
+  const folded = [
+    ...aid.sections,
+    ...(isRegencyToday ? await lookAnswers(act, person, report?.hal === 'meninggal') : []),
+    ...visits,
+    ...cases.photos,
+  ]
   const body = (
     <PersonPage
-      look={{ ...look, sections }}
+      title={title}
       individu_id={person.individu_id}
       keperluan={keperluan}
       hari={hari}
       today={today}
-      acts={isToday ? await findPersonActs(act, deps, person) : []}
       isSaved={baru !== undefined}
-      tags={[...(report ? [formatGoneReport(report)] : []), ...tagsOf(person, isToday)]}
+      tags={tagsOf(person, isToday, report)}
+      acts={isToday ? await findPersonActs(act, deps, person) : []}
+      prints={[
+        ...(hasLetter ? await lookSurat(act, person) : []),
+        ...(isToday ? await lookRequested(act, person.individu_id) : []),
+      ]}
+      tiles={aid.tiles}
+      warnings={[
+        ...(isToday ? await lookWarnings(act, person) : []),
+        ...(await lookLembar(act, person)),
+        ...cases.owed,
+      ]}
+      waiting={cases.open}
+      sections={[...(await markSilenced(act, sections)), ...(await lookOwnKelompok(act, person, hari))]}
+      services={isRegencyToday ? await lookOwnServices(act, person) : []}
+      folded={folded}
+      history={[...events.map(formatEventRow), ...cases.ended, ...aid.history, ...visits.map(formatVisitRow)]}
       foto={mayAdd ? foto : null}
     />
   )
-  return { title: look.title ?? '', body }
+  return { title, body }
 }
 
-/** The table of the family's page, without its column of names: only she is on record as opened. */
-async function lookFamilyAid(act: Act, person: Person): Promise<Section[]> {
-  const family = await getFamilyOfPerson(act, person)
-  const { columns = [], rows } = lookAid(act, family, await findAid(act, family))
-  const title = say('orang.bantuan_keluarga')
-  return rows.length > 0
-    ? [{ title, columns: columns.toSpliced(1, 1), rows: rows.map((row) => row.toSpliced(1, 1)) }]
-    : []
+async function lookWarnings(act: Act, person: Person): Promise<Section[]> {
+  return [
+    ...(await lookAkomodasi(act, person.individu_id)),
+    ...(await lookAbsence(act, person.individu_id)),
+    ...(await lookCatatanBantuan(act, person)),
+    ...(await lookKuasa(act, [person])),
+  ]
+}
+
+/** As on the family's page, but without names: only she is on record as opened. */
+async function lookFamilyAid(
+  act: Act,
+  family: Family,
+): Promise<{ tiles: FactTile[]; sections: Section[]; history: DatedRow[] }> {
+  const { person } = family
+  const aid = await findAid(act, family)
+  const lines = listAidLines(act, family, aid)
+  const payments = listPaymentHistory(act, aid)
+  const { title, columns = [], rows } = formatAidLines(lines)
+  return {
+    tiles: [
+      formatAidTile(say('orang.bantuan_keluarga'), lines),
+      formatPaidTile(lines, payments),
+      formatListedTile(person),
+      formatInsuranceTile([person], aid),
+    ],
+    sections: [{ title, columns: columns.toSpliced(1, 1), rows: rows.map((row) => row.toSpliced(1, 1)) }],
+    history: payments
+      .filter(({ individu_id }) => individu_id === null || person.records.includes(individu_id))
+      .map(formatPaymentRow),
+  }
 }
 
 async function findOwnReport(
@@ -153,25 +199,21 @@ async function findOwnReport(
   return (await findGoneReportsOfRecords(act, kode_kabkota, recordsOf)).get(individu_id)
 }
 
-/** Referrals; and, folded, what each programme says and what each visit found. */
-async function lookToday(act: Act, person: Person, report: GoneReport | undefined): Promise<Section[]> {
-  const visits = await lookTemuan(act, { ...person, keluarga_id: await findKeluarga(act, person) })
-  return [
-    ...(await lookOwnServices(act, person)),
-    ...(await lookAnswers(act, person, report?.hal === 'meninggal')),
-    ...visits.map((section): Section => ({ ...section, isFolded: true })),
-  ]
+/** Its title has the date. What it found stands in a fold of the same name. */
+function formatVisitRow({ tanggal, title }: Section & { tanggal: string }): DatedRow {
+  return { hari: tanggal, icon: 'map-pin', text: title, notes: [] }
 }
 
 /** On the page of an earlier day only the protection, which counts now. */
-function tagsOf(person: Person, isToday: boolean): string[] {
-  const { status_hidup, isSealed, terdaftar_sejak, nomor_sementara, hasNik } = person
-  const sealed = isSealed ? [say('orang.dilindungi')] : []
+function tagsOf(person: Person, isToday: boolean, report: GoneReport | undefined): Cell[] {
+  const { status_hidup, isSealed, nomor_sementara, hasNik } = person
+  const sealed: Cell[] = isSealed ? [{ text: '', tag: say('orang.dilindungi'), tone: 'info' }] : []
   if (!isToday) return sealed
+  const warn = (tag: string): Cell => ({ text: '', tag, tone: 'warn' })
   return [
+    ...(report ? [warn(formatGoneReport(report))] : []),
     ...sealed,
-    ...(status_hidup === 'hidup' ? [] : [say(`orang.${status_hidup}`)]),
-    ...(terdaftar_sejak ? [say('orang.terdaftar', { kapan: formatPeriode(terdaftar_sejak) })] : []),
+    ...(status_hidup === 'hidup' ? [] : [warn(say(`orang.${status_hidup}`))]),
     ...(nomor_sementara && !hasNik ? [nomor_sementara] : []),
   ]
 }

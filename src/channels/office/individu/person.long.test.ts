@@ -63,7 +63,7 @@ test('no data are shown before the officer has given a purpose; then the person 
   assert.equal((await openingsOf(warga.individu_id)).length, before)
   const { body } = await open('budi', warga.individu_id, 'keperluan=dilayani')
   assert.match(body, /Nama Bu Painem orangnya atau keluarganya 1 November 2026/)
-  assert.match(body, /Kasus yang berjalan .* Sudah dikunjungi/)
+  assert.match(body, /Yang masih berjalan .* Sudah dikunjungi/)
   assert.equal((await openingsOf(warga.individu_id)).at(-1), 'dilayani')
   const page = await ask('budi', 'GET', `/petugas/individu/${warga.individu_id}?keperluan=dilayani`)
   assert.ok(page.body.includes(`/petugas/kasus/${perkara_id}`))
@@ -166,12 +166,12 @@ test('the family’s page shows the latest fact of each programme, and its histo
   const { body } = await openFamily('budi', individu_id)
   assert.match(
     body,
-    /PBI-JKN\) Bu Warsinah menerima .* 1 Maret 2024 Bantuan .*PBI-JKN\): menerima \(1 orang\) petugas/,
+    /PBI-JKN\) Bu Warsinah menerima .*PBI-JKN\): menerima \(1 orang\) 1 Maret 2024 · Bantuan · petugas/,
   )
-  assert.match(body, /PKH\) keluarganya berhenti .* 5 Oktober 2026 Bantuan .*PKH\): berhenti petugas/)
+  assert.match(body, /PKH\) keluarganya berhenti .*PKH\): berhenti 5 Oktober 2026 · Bantuan · petugas/)
   const { body: ofVillage } = await open('rina', individu_id)
   assert.match(ofVillage, /Bantuan keluarganya .*PKH\) berhenti/)
-  assert.doesNotMatch(ofVillage, /5 Oktober 2026|berhenti petugas/)
+  assert.doesNotMatch(ofVillage, /5 Oktober 2026|· petugas/)
   const { rows } = await testDb.owner.query(
     'select program, keluarga_id from kepesertaan order by program, keluarga_id',
   )
@@ -283,7 +283,7 @@ test('a page tells what others recorded about the family, a word of death that w
     ...{ peristiwa_id: uuidFrom('nikah'), individu_id: bride, nomor_pasangan: nomorSementara(individu_id) },
     ...{ mulai: '2026-11-05', bukti: 'Buku nikah.', tinggal: 'keluarga_baru' },
   })
-  assert.match((await open('budi', individu_id)).body, /Peristiwa dalam hidupnya .* Perkawinan Buku nikah/)
+  assert.match((await open('budi', individu_id)).body, /Riwayat .*Perkawinan 5 November 2026 · Buku nikah/)
   const tell = (who: OfficerName) =>
     sendOffice(regency, who, tellKematian, {
       ...{
@@ -295,12 +295,15 @@ test('a page tells what others recorded about the family, a word of death that w
       bukti: 'Kata anaknya.',
     })
   await tell('rina')
-  assert.match((await open('budi', individu_id)).body, /Kabar meninggal keluarganya menunggu sumber kedua/)
+  assert.match(
+    (await open('budi', individu_id)).body,
+    /Kabar meninggal [\w ]+ · keluarganya · menunggu sumber kedua/,
+  )
   await tell('budi')
   const { body } = await open('budi', individu_id)
   assert.match(
     (await openFamily('budi', individu_id)).body,
-    /Pak Sastro ?: Meninggal .*Keluarga: 1 orang .*Bu Surti/,
+    /Pak Sastro Meninggal .*Keluarga: 1 orang .*Bu Surti/,
   )
   assert.doesNotMatch(body, /menunggu sumber kedua|belum tercatat dalam keluarga/)
 })

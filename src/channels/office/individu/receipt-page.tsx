@@ -1,5 +1,6 @@
 import { Value } from 'typebox/value'
 import { say, showIn } from '../../../platform/lib/language.ts'
+import { OfficeIcon } from '../../../platform/web/office/office-icon.tsx'
 import { familyHref } from '../../../core/penduduk/keluarga/family-href.ts'
 import { formatTanggal } from '../../../core/periode/calendar.ts'
 import type { Verdict } from '../../../core/perkara/take.ts'
@@ -29,6 +30,15 @@ export function showReceipt(act: Act, frame: Frame, tickets: FamilyTickets): Sho
       {tickets.some(({ tanpa_musyawarah }) => tanpa_musyawarah) && (
         <p class="note warn screen">{say('permintaan_desa.ketik_segera')}</p>
       )}
+      <p class="row screen">
+        <button type="button" class="button" data-print hidden>
+          <OfficeIcon name="printer" />
+          {say('tanda_terima.tombol')}
+        </button>
+        <a class="button quiet" href={familyHref(tickets[0]?.individu_id ?? '', 'dilayani')}>
+          {say('tanda_terima.keluarga')}
+        </a>
+      </p>
       <div lang="id">
         <h1>{sheet.title}</h1>
         {frame.post && <p>{frame.place}</p>}
@@ -39,9 +49,6 @@ export function showReceipt(act: Act, frame: Frame, tickets: FamilyTickets): Sho
           <p>{text}</p>
         ))}
       </div>
-      <a class="button" href={familyHref(tickets[0]?.individu_id ?? '', 'dilayani')}>
-        {say('tanda_terima.keluarga')}
-      </a>
     </>
   )
   return { title: say('tanda_terima'), body }

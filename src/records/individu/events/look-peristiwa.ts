@@ -17,32 +17,29 @@ const AWAY: Readonly<Record<string, string>> = {
   tahanan: 'ditahan',
   lainnya: 'di tempat lain',
 }
-const COLUMNS = ['Sejak', 'Peristiwa', 'Menurut bukti', '']
 
-/** What happened in a person's life as the register had it before an instant, and where they are and go to school because of it. */
+/**
+ * What happened in a person's life as the register had it before an instant, and where they are and go to school because of it.
+ * An event is its day, what happened, the proof, and its state or the way to undo it.
+ */
 export async function lookPeristiwa(
   act: Act,
   person: Person,
   hari: string,
   before: Date,
-): Promise<Section[]> {
+): Promise<{ sections: Section[]; events: Cell[][] }> {
   const all = await findPeristiwa(act, person, before)
   const seen = all.filter((one) => mayRead(act, one))
   const held = seen.filter(({ dibatalkan, mulai }) => !dibatalkan && mulai <= hari)
   const now = [...tellSchool(held, hari), ...tellAway(held)]
   const shared = await findShared(act, person, before)
-  const rows = [
+  const events = [
     ...seen.map((one) => tellEvent(act, person, one)),
     ...shared.map((one) => tellEvent(act, one, one)),
     ...(await findWords(act, person, before)),
-  ].toSorted((a, b) => dayOf(b).localeCompare(dayOf(a)))
-  return [
-    ...(now.length > 0 ? [{ title: 'Sekarang', rows: now }] : []),
-    ...(rows.length > 0 ? [{ title: 'Peristiwa dalam hidupnya', columns: COLUMNS, rows }] : []),
   ]
+  return { sections: now.length > 0 ? [{ title: 'Sekarang', rows: now }] : [], events }
 }
-
-const dayOf = ([hari]: readonly Cell[]) => (typeof hari === 'string' ? hari : '')
 
 /**
  * May the page offer to record that they are home again? Neighbours in the village office don't learn who is away, so for them it
