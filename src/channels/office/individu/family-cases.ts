@@ -15,7 +15,7 @@ import { formatTanggal } from '../../../core/periode/calendar.ts'
 import { kindsOf } from '../../../core/perkara/office/declared.ts'
 import type { OfficeDeps } from '../frame/office.ts'
 import { type CaseRow, formatCaseDue, readCases } from './look-cases.ts'
-import type { DatedRow, SummaryRow } from './history.ts'
+import type { DatedRow, RecordRow } from './history.ts'
 import { formatNextActor } from './next-actor.ts'
 import { formatSome } from '../../../administration/loket/family-aid.ts'
 import { hidesPerson } from '../../../core/perkara/secret.ts'
@@ -29,7 +29,7 @@ export async function lookBundles(
   act: Act,
   deps: OfficeDeps,
   family: Family,
-): Promise<{ open: SummaryRow[]; typed: Section[]; ended: DatedRow[] }> {
+): Promise<{ open: RecordRow[]; typed: Section[]; ended: DatedRow[] }> {
   const records = peopleOf(family).flatMap((one) => one.records)
   const all = await readCases(act, deps, { records, kode_kabkota: family.kode_kabkota }, null)
   // a relative who asks at the counter must not hear of a case on the special path
@@ -42,7 +42,7 @@ export async function lookBundles(
     act,
     inOrder.filter(({ tenggat }) => tenggat !== null),
   )
-  const open = bundlesOf(running).map((bundle): SummaryRow => {
+  const open = bundlesOf(running).map((bundle): RecordRow => {
     const row = formatBundle(family, bundle)
     const siapa = bundle[0].giliran ?? formatNextActor(act, deps, bundle[0])
     const notes = [...row.notes, say('keluarga.giliran', { siapa })]
@@ -95,7 +95,7 @@ function bundlesOf(cases: readonly Row[]): Bundle[] {
   return [...groups.values()].flatMap(([first, ...others]): Bundle[] => (first ? [[first, ...others]] : []))
 }
 
-function formatBundle(family: Family, bundle: Bundle): SummaryRow {
+function formatBundle(family: Family, bundle: Bundle): RecordRow {
   const [{ perkara_id, jenis, jalur, status }] = bundle
   const asked = [...new Set(bundle.flatMap(({ program }) => program ?? []))].toSorted()
   // the report of a move ends no insurance

@@ -8,11 +8,11 @@ import type { FamilyAct } from '../../../administration/loket/family-acts.ts'
 import { shownName } from '../../../core/penduduk/individu.ts'
 import type { KeperluanOrang } from '../../../platform/audit/keperluan.ts'
 import type { FactTile } from './fact-tiles.ts'
-import type { DatedRow, SummaryRow } from './history.ts'
+import type { DatedRow, RecordRow } from './history.ts'
 import type { Startable } from './person-acts.ts'
 import { personHref } from './person-page.tsx'
 import { groupPersonActs, RecordMenus } from './record-menus.tsx'
-import { FoldedSections, JoinedCells, Summary, Waiting } from './summary-parts.tsx'
+import { FoldedSections, JoinedCells, RecordSummary, WaitingCard } from './summary-parts.tsx'
 
 interface FamilyProps {
   title: string
@@ -27,7 +27,7 @@ interface FamilyProps {
   tiles: readonly FactTile[]
   /** Needs, held notes, who collects, what is owed, and what visits found. */
   warnings: readonly Section[]
-  waiting: readonly SummaryRow[]
+  waiting: readonly RecordRow[]
   members: ComponentChildren
   sections: readonly Section[]
   folded: readonly Section[]
@@ -65,15 +65,15 @@ export function FamilyPage(props: FamilyProps): VNode {
         )}
         <RecordMenus groups={groups} prints={props.prints} />
       </PageHeading>
-      <Summary tiles={props.tiles} history={props.history}>
+      <RecordSummary tiles={props.tiles} history={props.history}>
         <Sections sections={props.warnings} />
-        <Waiting rows={waiting} />
+        <WaitingCard rows={waiting} />
         {props.members}
         <Sections sections={props.sections} />
         <FoldedSections sections={props.folded} />
         {waiting.length === 0 && <p class="hint">{say('keluarga.tanpa_kasus')}</p>}
         {!isSealed && <p class="hint">{say('keluarga.tanpa_dilindungi')}</p>}
-      </Summary>
+      </RecordSummary>
     </div>
   )
 }

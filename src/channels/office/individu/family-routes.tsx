@@ -75,6 +75,7 @@ async function showFamily(
   const aid = await findAid(act, family)
   const lines = listAidLines(act, family, aid)
   const payments = listPaymentHistory(act, aid)
+  const aidTiles = [formatAidTile(say('keluarga.bantuan'), lines), formatPaidTile(lines, payments)]
   const ranks = await findRank(act, family.keluarga_id, family.kode_kabkota)
   const bundles = await lookBundles(act, deps, family)
   const background = await lookBackground(act, family, aid)
@@ -98,12 +99,7 @@ async function showFamily(
       familyActs={await findFamilyActs(act, family, aid)}
       personActs={personActs.filter(({ tindakan }) => person.isSealed || !BY_FAMILY.includes(tindakan))}
       prints={lookFamilyPrints(act, family, ranks, keperluan)}
-      tiles={[
-        formatAidTile(say('keluarga.bantuan'), lines),
-        formatPaidTile(lines, payments),
-        formatDesilTile(ranks),
-        formatInsuranceTile(people, aid),
-      ]}
+      tiles={[...aidTiles, formatDesilTile(ranks), formatInsuranceTile(people, aid)]}
       warnings={[
         ...(await lookFamilyAkomodasi(act, people)),
         ...(await lookCatatanBantuan(act, person, aid.withheld)),

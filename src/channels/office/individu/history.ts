@@ -10,7 +10,7 @@ import type { Fact } from '../../../benefits/pelayanan/welfare-store.ts'
 import { type Aid, formatShortProgram } from '../../../administration/loket/family-aid.ts'
 
 /** Something that waits, or has happened. With `href`, its other parts hold no link. */
-export interface SummaryRow {
+export interface RecordRow {
   icon: OfficeIconName
   tone?: Tone | undefined
   text: string
@@ -19,7 +19,7 @@ export interface SummaryRow {
   end?: Cell
 }
 
-export interface DatedRow extends SummaryRow {
+export interface DatedRow extends RecordRow {
   /** YYYY-MM-DD, or YYYY-MM for what holds from the beginning of a month. It only orders the rows: `notes` say the date. */
   hari: string
 }
@@ -65,7 +65,7 @@ export function formatPaymentRow(payment: Payment): DatedRow {
     tone: toneOfPayment(payment),
     text: formatPayment(payment, formatStatus(payment)),
     notes: [
-      formatPaymentDay(payment),
+      formatPaidDay(payment),
       say('keluarga.untuk_bulan', { bulan: formatPeriode(periode) }),
       lewat ?? '',
     ],
@@ -78,7 +78,7 @@ export function formatPayment({ program, local, jumlah }: Payment, status?: stri
   return `${local?.nama ?? formatShortProgram(program)}${status ? `: ${status}` : ''}${amount}`
 }
 
-export function formatPaymentDay({ isUndated, tanggal }: Payment): string {
+export function formatPaidDay({ isUndated, tanggal }: Payment): string {
   return isUndated ? say('buku.tanpa_tanggal') : formatTanggal(tanggal)
 }
 

@@ -19,7 +19,7 @@ import { isOffered } from '../../../core/perkara/act-roles.ts'
 import { kindsOf } from '../../../core/perkara/office/declared.ts'
 import type { OfficeDeps } from '../frame/office.ts'
 import { isShownSql } from '../../../core/perkara/hidden-steps.ts'
-import type { DatedRow, SummaryRow } from './history.ts'
+import type { DatedRow, RecordRow } from './history.ts'
 
 /** The oldest month with decisions in the database. */
 const FIRST_MONTH = '2022-01'
@@ -64,14 +64,14 @@ export async function lookCases(
   deps: OfficeDeps,
   person: Person & { keluarga_id: string | null },
   before: Date | null,
-): Promise<{ open: SummaryRow[]; ended: DatedRow[]; owed: Section[]; photos: Section[] }> {
+): Promise<{ open: RecordRow[]; ended: DatedRow[]; owed: Section[]; photos: Section[] }> {
   const kinds = kindsOf(deps.acts)
   const rows = await readCases(act, deps, person, before)
   const isOpen = ({ jenis, status, tenggat }: CaseRow) =>
     before === null
       ? tenggat !== null
       : kinds.some(({ kind }) => kind.jenis === jenis && Object.hasOwn(kind.tempo, status))
-  const open = rows.filter(isOpen).map((row): SummaryRow => {
+  const open = rows.filter(isOpen).map((row): RecordRow => {
     const notes = [say(`status.${row.status}`), say('orang.masuk', { hari: formatDay(row.created_at) })]
     return { ...linkCase(row), icon: 'clock', notes, end: before ? '' : formatCaseDue(act, [row]) }
   })

@@ -10,10 +10,10 @@ import { FotoForm } from '../case/foto-form.tsx'
 import type { Shown } from '../../../platform/http/add-page.ts'
 import { Sections } from '../../../core/perkara/sections.tsx'
 import type { FactTile } from './fact-tiles.ts'
-import type { DatedRow, SummaryRow } from './history.ts'
+import type { DatedRow, RecordRow } from './history.ts'
 import type { Startable } from './person-acts.ts'
 import { groupPersonActs, RecordMenus } from './record-menus.tsx'
-import { FoldedSections, JoinedCells, Summary, Waiting } from './summary-parts.tsx'
+import { FoldedSections, JoinedCells, RecordSummary, WaitingCard } from './summary-parts.tsx'
 
 const PURPOSE_ICONS: Readonly<Record<KeperluanOrang, OfficeIconName>> = {
   dilayani: 'user',
@@ -80,7 +80,7 @@ interface PersonProps {
   tiles: readonly FactTile[]
   /** What an officer must read before speaking with them. */
   warnings: readonly Section[]
-  waiting: readonly SummaryRow[]
+  waiting: readonly RecordRow[]
   sections: readonly Section[]
   /** Referrals, with the link to a new one. */
   services: readonly Section[]
@@ -121,9 +121,9 @@ export function PersonPage(props: PersonProps): VNode {
         <RecordMenus groups={groups} prints={props.prints} />
       </PageHeading>
       {hari !== today && day}
-      <Summary tiles={props.tiles} history={props.history}>
+      <RecordSummary tiles={props.tiles} history={props.history}>
         <Sections sections={props.warnings} />
-        <Waiting rows={props.waiting} />
+        <WaitingCard rows={props.waiting} />
         <Sections sections={[...props.sections, ...referrals]} />
         {hari === today && (
           <FoldedSections sections={props.folded}>
@@ -135,7 +135,7 @@ export function PersonPage(props: PersonProps): VNode {
             <FoldRow title={say('orang.hari_lain')}>{day}</FoldRow>
           </FoldedSections>
         )}
-      </Summary>
+      </RecordSummary>
     </div>
   )
 }

@@ -105,20 +105,16 @@ async function showPerson(
   const today = dateOf(act.now)
   const hari = day === undefined || day > today ? today : day
   const isToday = hari === today
-  const before = isToday ? null : endOfDate(hari)
   const family = isToday ? await getFamilyOfPerson(act, person) : null
   // the home and the visits are those of the living members
-  const housed = {
-    ...person,
-    keluarga_id: (person.status_hidup !== 'meninggal' && family?.keluarga_id) || null,
-  }
+  const keluarga_id = family && person.status_hidup !== 'meninggal' ? family.keluarga_id : null
   const { title, sections, events } = await lookPerson(act, person, hari, deps.wilayah)
   const report = isToday ? await findOwnReport(act, person) : undefined
   const isRegencyToday = isToday && !isVillageRegister(act)
   const hasLetter = isRegencyToday && hasPart(createSuratTerdaftar, act.actor.peran)
   const aid = family ? await lookFamilyAid(act, family) : { tiles: [], sections: [], history: [] }
-  const cases = await lookCases(act, deps, housed, before)
-  const visits = isRegencyToday ? await lookTemuan(act, housed) : []
+  const cases = await lookCases(act, deps, { ...person, keluarga_id }, isToday ? null : endOfDate(hari))
+  const visits = isRegencyToday ? await lookTemuan(act, { ...person, keluarga_id }) : []
   const mayAdd =
     isRegencyToday && PHOTOGRAPHERS.includes(act.actor.peran) && !GONE.includes(person.status_hidup)
   const folded = [

@@ -7,7 +7,7 @@ import { FigureTile, FigureTiles } from '../../../platform/web/office/tile.tsx'
 import type { Cell, Section } from '../../../core/perkara/look.ts'
 import { CellText, hasContent, SectionCard } from '../../../core/perkara/sections.tsx'
 import type { FactTile } from './fact-tiles.ts'
-import type { DatedRow, SummaryRow } from './history.ts'
+import type { DatedRow, RecordRow } from './history.ts'
 
 /** So many of the history's rows fit the first screen of a laptop. */
 const NEWEST = 5
@@ -19,7 +19,7 @@ interface Props {
 }
 
 /** A family's or a person's page below its heading: the answers, then the rest beside one history. */
-export function Summary({ tiles, history, children }: Props): VNode {
+export function RecordSummary({ tiles, history, children }: Props): VNode {
   const rows = history.toSorted((a, b) => b.hari.localeCompare(a.hari))
   // a fold would take the room of the one row that it hides
   const older = rows.length > NEWEST + 1 ? rows.splice(NEWEST) : []
@@ -42,13 +42,13 @@ export function Summary({ tiles, history, children }: Props): VNode {
         <div>{children}</div>
         {rows.length > 0 && (
           <OfficeCard title={say('keluarga.riwayat')} id="riwayat">
-            <SummaryRows rows={rows}>
+            <RecordRows rows={rows}>
               {older.length > 0 && (
                 <FoldRow title={say('keluarga.riwayat_lama', { jumlah: older.length })}>
-                  <SummaryRows rows={older} />
+                  <RecordRows rows={older} />
                 </FoldRow>
               )}
-            </SummaryRows>
+            </RecordRows>
           </OfficeCard>
         )}
       </div>
@@ -56,11 +56,11 @@ export function Summary({ tiles, history, children }: Props): VNode {
   )
 }
 
-export function Waiting({ rows }: { rows: readonly SummaryRow[] }): VNode | null {
+export function WaitingCard({ rows }: { rows: readonly RecordRow[] }): VNode | null {
   if (rows.length === 0) return null
   return (
     <OfficeCard title={say('keluarga.menunggu')} id="menunggu">
-      <SummaryRows rows={rows.map((row) => ({ ...row, tone: 'warn' }))} />
+      <RecordRows rows={rows.map((row) => ({ ...row, tone: 'warn' }))} />
     </OfficeCard>
   )
 }
@@ -86,7 +86,7 @@ export function FoldedSections(props: {
   )
 }
 
-function SummaryRows(props: { rows: readonly SummaryRow[]; children?: ComponentChildren }): VNode {
+function RecordRows(props: { rows: readonly RecordRow[]; children?: ComponentChildren }): VNode {
   return (
     <RowList>
       {props.rows.map(({ icon, tone, text, href, notes, end }) => (
