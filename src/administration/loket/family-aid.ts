@@ -189,8 +189,9 @@ export function listAidLines(act: Act, family: Family, { receives, payments, awa
   return lines
 }
 
-/** "Sembako", where a programme has such a name. */
+/** As officers say it: "PKH", "Sembako". */
 export function formatShortProgram(program: string): string {
+  if (isProgramBantuan(program) && /^[A-Z]{3}$/.test(program)) return program
   return noteEnglish(findText(bahasaShown(), `saya.nama.${program}`) ?? '') || formatProgram(program)
 }
 

@@ -5,7 +5,7 @@ import type { Cell } from '../../../core/perkara/look.ts'
 import { type findRank, formatWaiting, type Person, tellSource } from '../../../records/individu/public.ts'
 import { formatStatus, type Payment } from '../../../benefits/pembayaran/public.ts'
 import { type Aid, type AidLine, formatShortProgram } from '../../../administration/loket/family-aid.ts'
-import { formatPayment, formatPaidDay, toneOfPayment } from './history.ts'
+import { formatPayment, formatDayOfPayment, toneOfPayment } from './history.ts'
 
 /** One answer for the counter. */
 export interface FactTile {
@@ -57,7 +57,7 @@ export function formatPaidTile(lines: readonly AidLine[], history: readonly Paym
   })
   return {
     label: say('keluarga.dibayar'),
-    value: paid ? formatPaidDay(paid) : say('keluarga.tanpa_pembayaran'),
+    value: paid ? formatDayOfPayment(paid) : say('keluarga.tanpa_pembayaran'),
     isWords: !paid,
     notes: [paid ? formatPayment(paid) : '', ...news],
   }

@@ -160,7 +160,7 @@ test('one history has payments, changes and visits by date, and folds the older 
   await visit(regency, uuidFrom(await propose(family, ['Bayi']), family.of('Bayi')), 'asep')
   assert.match(
     await read('budi', family.keluarga_id),
-    /Riwayat Kunjungan.* Sembako: GAGAL OMSPAN.* 20 Oktober 2026.* Sembako: dibayar.* 5 Oktober 2026.* 1 Maret 2025.* catatan sebelumnya.* 1 Maret 2024.* 1 Maret 2023/,
+    /Riwayat Kunjungan.* Sembako: GAGAL OMSPAN.* 20 Oktober 2026.* Sembako: dibayar.* 5 Oktober 2026.* 3 catatan sebelumnya.* 1 Maret 2025.* 1 Maret 2024.* 1 Maret 2023/,
   )
 })
 

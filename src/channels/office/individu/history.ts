@@ -65,7 +65,7 @@ export function formatPaymentRow(payment: Payment): DatedRow {
     tone: toneOfPayment(payment),
     text: formatPayment(payment, formatStatus(payment)),
     notes: [
-      formatPaidDay(payment),
+      formatDayOfPayment(payment),
       say('keluarga.untuk_bulan', { bulan: formatPeriode(periode) }),
       lewat ?? '',
     ],
@@ -78,7 +78,7 @@ export function formatPayment({ program, local, jumlah }: Payment, status?: stri
   return `${local?.nama ?? formatShortProgram(program)}${status ? `: ${status}` : ''}${amount}`
 }
 
-export function formatPaidDay({ isUndated, tanggal }: Payment): string {
+export function formatDayOfPayment({ isUndated, tanggal }: Payment): string {
   return isUndated ? say('buku.tanpa_tanggal') : formatTanggal(tanggal)
 }
 
