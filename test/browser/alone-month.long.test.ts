@@ -200,7 +200,7 @@ test('Sri finds that family eligible by mistake, and takes it back for all its m
     await sri.send()
     await sri.sees(`Tersimpan: ${formatSize([rich])}`, 'Tidak ada yang menunggu di sini.')
     await sri.findFamily(RICH)
-    await sri.sees(`semuanya, ${rich.anggota.length} orang Layak`)
+    await sri.sees(`semuanya, ${rich.anggota.length} orang · Layak`)
     await sri.go('Usulan')
     await sri.tick('Tarik kembali langkah terakhir')
     await sri.send({ sebab_ditarik: 'Salah tandai.' })
@@ -369,7 +369,7 @@ test('a wrong death is taken back: Ujang is the head again, and Euis is married'
   const dewi = await at(site, 'Dewi')
   await dewi.findFamily('Euis Kokom')
   await dewi.sees('Keluarga: 1 orang', 'Euis Kokom kepala keluarga')
-  await dewi.go('Tentang Euis')
+  await dewi.go('Euis Kokom')
   await dewi.sees('Status kawin cerai mati')
   const alive = { arah: 'Orangnya masih hidup', sumber: 'Keluarganya', bukti: 'Ia datang sendiri.' }
   await count(t, 'apart: a death, taken back', () => recordNews('Sri', 'Ujang Barnas', alive))
@@ -379,9 +379,9 @@ test('a wrong death is taken back: Ujang is the head again, and Euis is married'
     'Keluarga: 2 orang',
     'Ujang Barnas kepala keluarga',
     'Euis Kokom istri',
-    'Terdaftar 2 dari 2',
+    '2 dari 2 terdaftar',
   )
-  await dewi.go('Tentang Euis')
+  await dewi.go('Euis Kokom')
   await dewi.sees('Status kawin kawin')
 })
 

@@ -87,7 +87,7 @@ const OF_VILLAGE: readonly Question[] = [
     '1 keluarga Pondok Rajeg', ['Sutarno']],
   ['who receives aid, and which', ['Menerima bantuan', ...NAMES], /Sariyem .*RW 03.*PKH/, ['Sariyem']],
   ['which old person lives alone and gets nothing, and what is known of them',
-    ['Lansia sendiri', 'Lihat nama', 'Menyiapkan kunjungan', 'Mbah Karto'], /Keluarga Mbah Karto .*Desil 2 .*Bantuan: belum ada/],
+    ['Lansia sendiri', 'Lihat nama', 'Menyiapkan kunjungan', 'Mbah Karto'], /Keluarga Mbah Karto .*Bantuan belum ada .*Desil 2 /],
 ]
 
 for (const [who, clerk, questions] of [

@@ -52,6 +52,7 @@ test('one member is ready for the list of PBI-JKN within 15 clicks, choices and 
     ['Enter', () => Promise.all([budi.page.waitForEvent('load'), budi.page.keyboard.press('Enter')])],
     ['the person', () => budi.go('Ibu Sutarno')],
     ['the purpose', () => budi.go('Orangnya datang')],
+    ['the menu', () => budi.unfold('Catat')],
     ['propose', () => budi.go('Usulkan jaminan kesehatan')],
     ['send', () => budi.send()],
     ['second officer: home', () => sri.go('Beranda')],
@@ -73,9 +74,13 @@ test('one member is ready for the list of PBI-JKN within 15 clicks, choices and 
 test('the counter’s answers and acts are on the first screen of a laptop, and a member’s page is short', async () => {
   const budi = await sitAs('budi', `/petugas/keluarga/${family.keluarga_id}?keperluan=dilayani`)
   const { page } = budi
-  await budi.sees('Desil 2', '5 Oktober 2026, Rp600.000', /Ibu Sutarno .* kepala dinas sosial 11 Nov/)
-  const { y = 0, height = Infinity } = (await page.locator('#catat').boundingBox()) ?? {}
-  assert.ok(y + height <= LAPTOP.height, `the acts end at ${y + height} px`)
+  await budi.sees(
+    'Desil 2',
+    /5 Oktober 2026 \w+, Rp600\.000/,
+    /Ibu Sutarno .* kepala dinas sosial paling lambat 11 Nov/,
+  )
+  const { y = 0, height = Infinity } = (await page.locator('#anggota h2').boundingBox()) ?? {}
+  assert.ok(y + height <= LAPTOP.height, `the members begin at ${y + height} px`)
   await assertFit(page, 'family')
   await page.setViewportSize(LAPTOP)
   await budi.go('Ibu Sutarno')
@@ -99,8 +104,11 @@ test('a verifikator enters a family that the search did not find, and gets one r
     'Tanda terima usulan Diterima di Dinas Sosial pada 10 November 2026',
     /Tiket 3201\S+, PIN \d{6}.* Wagiyem Masuk daftar.* Tole Masuk daftar.* Wagiyem Program Sembako \(BPNT\)/,
   )
+  await budi.page.evaluate('window.print = () => (document.title = "printed")')
+  await budi.page.click('text=Cetak tanda terima')
+  assert.equal(await budi.page.title(), 'printed')
   await budi.page.emulateMedia({ media: 'print' })
-  assert.doesNotMatch(await budi.page.innerText('body'), /Ctrl|Menunggu Anda|Buka halaman/)
+  assert.doesNotMatch(await budi.page.innerText('body'), /Ctrl|Cetak tanda|Menunggu Anda|Buka halaman/)
   await budi.page.emulateMedia({ media: 'screen' })
   await budi.go('Buka halaman keluarganya')
   await budi.sees('Usulan: BPNT semuanya, 2 orang')

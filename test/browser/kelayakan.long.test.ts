@@ -38,7 +38,7 @@ async function at(nama: OfficerName, path = '/petugas'): Promise<Typist> {
 
 test('Sri opens the examination from the person’s page', async () => {
   const sri = await at('sri', `/petugas/individu/${individuOf('Bu Sariyem')}?keperluan=diperiksa`)
-  await sri.unfold('Bantuan dan jaminan')
+  await sri.unfold('Catat')
   await sri.press('Periksa kelayakannya')
   await sri.type('Program', 'Program Sembako')
   await sri.type('Mengapa diperiksa', 'Temuan di lapangan')

@@ -115,7 +115,7 @@ test('a verifikator proposes the end from the person’s page; the head can’t 
   const { individu_id } = await createInsured(regency, 'Bu Sariyem')
   const page = await openAs('budi', `/petugas/individu/${individu_id}?keperluan=diperiksa`)
   await shoot(page, 'orang')
-  await page.click('summary:has-text("Bantuan dan jaminan")')
+  await page.click('summary:has-text("Catat")')
   await page.click('text=Usulkan jaminan berhenti')
   await shoot(page, 'usul-berhenti')
   await page.selectOption('[name=alasan]', 'pindah_segmen')

@@ -112,7 +112,7 @@ test('a regency on its own: a wheelchair, from the front page and an empty direc
   await openWaiting('Karto Suwito')
   await take('finishPelayanan.diberikan', { kata: 'Kursi roda sudah diterima.' })
   await sitAs('budi', `/petugas/keluarga/${karto.individu_id}?keperluan=dilayani`)
-  await officer.sees(/16 November 2026 Layanan Kursi roda \(Sentra Harapan\) untuk Karto Suwito: diberikan/)
+  await officer.sees(/Kursi roda \(Sentra Harapan\) untuk Karto Suwito: diberikan 16 November 2026 · Layanan/)
   await assertFit(officer.page, 'family')
   await openOwn(ticket)
   await citizen.sees('Layanan sudah diberikan', 'Saya belum menerima layanannya')

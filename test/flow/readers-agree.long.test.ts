@@ -5,7 +5,7 @@ import { findPlaces } from '../../src/benefits/kelayakan/find-places.ts'
 import { runPindah } from '../../src/benefits/pbi/move-insured.ts'
 import { findLines } from '../../src/benefits/penetapan/list/find-lines.ts'
 import { recordKuota } from '../../src/benefits/penetapan/record-kuota.ts'
-import { findAid, lookAid } from '../../src/administration/loket/family-aid.ts'
+import { findAid, listAidLines } from '../../src/administration/loket/family-aid.ts'
 import { findAltered } from '../../src/core/kepesertaan/hak/rounds.ts'
 import { PASSED_ANSWER } from '../../src/core/kepesertaan/passed-on.ts'
 import { nomorSementara } from '../../src/core/penduduk/individu.ts'
@@ -205,20 +205,20 @@ test('after a move to another regency her page says that the aid comes along, wi
   assert.ok(page.includes(amount), page)
   const shown = await act(regency, tarno, async (a) => {
     const family = await getFamily(a, rows[0].individu_id)
-    return lookAid(a, family, await findAid(a, family))
+    return listAidLines(a, family, await findAid(a, family))
   })
   assert.match(JSON.stringify(shown), /Ibu Citra.*ikut pindah/)
 })
 
 const historyOf = async (id: string, who?: OfficerName): Promise<string> =>
-  (await readFamilyPage(id, who)).split('Atas nama Besaran')[1] ?? ''
+  (await readFamilyPage(id, who)).match(/(PKH|Sembako) · .*/)?.[0] ?? ''
 
 test('the family page tells each change with its cause, also after an erasure, but not to the village', async () => {
   const { keluarga_id } = dahlia
   const individu_id = dahlia.of('Ibu')
   assert.match(
     await historyOf(keluarga_id),
-    /November 2026 [^:]*\(PKH\) Mulai: ditetapkan Ibu Dahlia Rp[\d.]+ per tahun/,
+    /PKH · Mulai: ditetapkan November 2026 · Ibu Dahlia · Rp[\d.]+ per tahun/,
   )
   assert.equal(await historyOf(keluarga_id, 'rina'), '')
   for (const [who, sumber] of [
@@ -231,11 +231,11 @@ test('the family page tells each change with its cause, also after an erasure, b
   await playMonth(regency, { ...NOVEMBER, periode: '2026-12', benih: 'jagung muda', kuota: null })
   assert.match(
     await historyOf(keluarga_id),
-    /Desember 2026 [^:]*Penerimanya berganti Sulung Dahlia .*November 2026 [^:]*Mulai: ditetapkan bukan anggota lagi/,
+    /Penerimanya berganti Desember 2026 · Sulung Dahlia .*Mulai: ditetapkan November 2026 · bukan anggota lagi/,
   )
   await act(regency, 'sistem', (a) => eraseIndividu(a, individu_id))
   const erased = await historyOf(keluarga_id)
-  assert.match(erased, /Desember 2026 [^:]*Tercatat menerima Sulung Dahlia/)
+  assert.match(erased, /Tercatat menerima Desember 2026 · Sulung Dahlia/)
   assert.doesNotMatch(erased, /berganti|bukan anggota/)
   const ledger = { kode_kabkota: '3201', program: 'BPNT' }
   assert.deepEqual(await act(regency, 'sistem', (a) => findAltered(a, ledger)), [])
@@ -248,7 +248,7 @@ test('while the change waits for a second officer, the next list still pays her,
 
 test('a sealed member takes the amounts out of the history, and a sealed payee her entries', async () => {
   await seal(endah.of('Bayi'))
-  assert.match(await historyOf(endah.keluarga_id), /\(PKH\) Mulai: ditetapkan Ibu Endah/)
+  assert.match(await historyOf(endah.keluarga_id), /PKH · Mulai: ditetapkan November 2026 · Ibu Endah/)
   assert.doesNotMatch(await historyOf(endah.keluarga_id), /Rp/)
   await seal(endah.of('Ibu'))
   assert.equal(await historyOf(endah.keluarga_id), '')

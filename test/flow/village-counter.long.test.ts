@@ -144,8 +144,8 @@ test('the letter states a decile that the head has approved, and otherwise the p
 test('a decile puts a family in DTSEN on its page, in lists and for proposals, unless it is of another ranking', async () => {
   await sendDeciles([[at(9), 1]], 'P3KE 2023')
   await confirmChanges(regency)
-  assert.match(await readFamily(neighbour), /3 dari 3 orang/)
-  assert.doesNotMatch(await readFamily(at(9)), /3 dari 3 orang/)
+  assert.match(await readFamily(neighbour), /3 dari 3 terdaftar/)
+  assert.doesNotMatch(await readFamily(at(9)), /3 dari 3 terdaftar/)
   const list = await read(`/petugas/bnba?unit=keluarga&wilayah=${DESA}&keluarga_terdaftar=ya`)
   assert.match(list, /\D2 keluarga/)
   const form = async (one: Resident) =>
@@ -321,7 +321,7 @@ test('who is born after the list, or has only asked for BPJS, can be proposed; a
     tanggallahir: '2027-03-15',
   }
   await sendList('register', [neighbour, at(4), at(5), baby], 'OpenSID')
-  assert.match(await readFamily(neighbour), /3 dari 4 orang/)
+  assert.match(await readFamily(neighbour), /3 dari 4 terdaftar/)
   await requestBpjs(at(7), false)
   for (const one of [baby, at(7)]) {
     const { body } = await ask(
@@ -341,5 +341,5 @@ test('a regency has neither the requests nor their files', async () => {
   assert.equal((await ask('rina', 'POST', '/api/v1/individu/requestDesil', sent)).statusCode, 409)
   assert.equal((await ask('rina', 'GET', UNTYPED)).statusCode, 409)
   assert.equal((await letterOf(karto)).statusCode, 409)
-  assert.doesNotMatch(await readFamily(karto), /Surat desil|3 dari 3 orang/)
+  assert.doesNotMatch(await readFamily(karto), /Surat desil|3 dari 3 terdaftar/)
 })

@@ -163,7 +163,7 @@ test('her children are covered unless she says otherwise, and are not found by t
   assert.deepEqual([await sealedOf(all), await isFound()], [[false, true, true, false, true], false])
   assert.match(
     await pageOf('rina', family.keluarga_id),
-    /2 orang .* pada Bapak Lestari kepala keluarga 46 belum ada Mei 2026 Tengah Lestari anak 11 belum ada Mei 2026 Tentang/,
+    /2 orang 2 dari 2 terdaftar Bapak Lestari kepala keluarga · 46 tahun · NIK belum ada Tengah Lestari anak · 11 tahun · NIK belum ada Tidak ada kasus/,
   )
   await seal(family.of('Tengah'))
   await unseal(family.of('Ibu'))

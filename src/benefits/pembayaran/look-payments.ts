@@ -21,7 +21,7 @@ export async function lookPayments(act: Act, person: Person): Promise<Section[]>
 }
 
 /** The first of these payments as a table; nothing when there are none. */
-export function formatPayments(found: readonly Payment[]): Section[] {
+function formatPayments(found: readonly Payment[]): Section[] {
   if (found.length === 0) return []
   const rows = found
     .slice(0, MOST)

@@ -15,7 +15,7 @@ export {
   groupEvidence,
   sumSameDay,
 } from './local-payments.ts'
-export { formatPayments, lookPayments } from './look-payments.ts'
+export { lookPayments } from './look-payments.ts'
 export { findPassbook, type LedgerRow, MONTHS_SHOWN } from './passbook.ts'
 export { findAwaitingNik } from './payees/awaiting-nik.ts'
 export { findPayments, type Payment } from './payment-store.ts'

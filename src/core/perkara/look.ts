@@ -26,6 +26,8 @@ export interface Section {
   lead?: Lead
   /** What it says while a case's page folds it. Without one, the page takes its first rows. */
   gist?: string
+  /** YYYY-MM-DD: its place in a history. */
+  tanggal?: string
   /** It repeats a file's rows. This becomes of it on a page that shows the whole sheet. */
   besideSheet?: 'omitted' | 'folded'
   /** A map above the rows. It says nothing that they do not. */

@@ -18,9 +18,9 @@ const TONES: Readonly<Record<string, Tone>> = { layak: 'good', tidak_layak: 'bad
 export async function lookTemuan(
   act: Act,
   about: { individu_id: string | null; keluarga_id: string | null; perkara_id?: string; kode_desa: string },
-): Promise<Section[]> {
+): Promise<(Section & { tanggal: string })[]> {
   if (!DECIDERS.includes(act.actor.peran)) return []
-  const sections: Section[] = []
+  const sections: (Section & { tanggal: string })[] = []
   const all = await findTemuan(act, about)
   const isAbsent = all.length > 0 && (await findAbsent(act, [about.individu_id ?? []].flat())).size > 0
   for (const temuan of all) {
@@ -35,6 +35,7 @@ export async function lookTemuan(
     ]
     sections.push({
       title: `${sayJudul(isi.judul)}, ${formatTanggal(tanggal)}`,
+      tanggal,
       rows,
       lead: temuan !== all[0] ? 'background' : isAdvised ? 'finding' : 'matter',
     })

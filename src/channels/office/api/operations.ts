@@ -156,7 +156,7 @@ function readOperation(deps: OfficeDeps): Operation {
 
 /** A program gets the link to a form on another page as a section without rows. */
 function listSections({ sections: placed, elsewhere }: Look): Look['sections'] {
-  const sections = placed.map(({ lead: _onPage, gist: _folded, ...section }) => section)
+  const sections = placed.map(({ lead: _onPage, gist: _folded, tanggal: _ordered, ...section }) => section)
   if (!elsewhere) return sections
   const { title, href, text } = elsewhere
   return [...sections, { title, rows: [], next: { href, text } }]

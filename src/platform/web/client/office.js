@@ -227,6 +227,12 @@ async function copyBeside(button) {
   for (const one of copyButtons) one.textContent = one === button ? one.dataset.salin : copyWord
 }
 
+// Without this script, the page names the browser's keys for printing.
+for (const button of document.querySelectorAll('[data-print]')) {
+  button.hidden = false
+  button.addEventListener('click', () => print())
+}
+
 // A download leaves its page open, and the next person at the desk would find the password in it.
 addEventListener('submit', ({ target }) => {
   const secrets = target.querySelectorAll('[type=password], [autocomplete=one-time-code]')
