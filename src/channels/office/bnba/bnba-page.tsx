@@ -3,6 +3,8 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { bahasaShown, say } from '../../../platform/lib/language.ts'
 import { describeProblem, type Problem } from '../../../platform/lib/problem.ts'
 import { addressOf } from '../../../platform/lib/words/words.ts'
+import { CaveatTag } from '../../../platform/web/office/caveat.tsx'
+import { PageHeading } from '../../../platform/web/office/page-heading.tsx'
 import { CONDITION_KEYS, type Reader } from '../../../measures/bnba/conditions.ts'
 import { askedBy, type Filter, filterQuery, type Query, TEAM_READERS } from '../../../measures/bnba/filter.ts'
 import { listReady } from '../../../measures/bnba/ready-lists.ts'
@@ -51,11 +53,15 @@ export function AnswerPage(props: AnswerProps) {
         </details>
         <details open={isStart}>
           <summary>{say(isStart ? 'bnba.saring' : 'bnba.ubah')}</summary>
-          <FilterForm reader={act.actor} query={query} unoffered={props.unoffered} />
+          <FilterForm
+            reader={act.actor}
+            query={query}
+            unoffered={props.unoffered}
+            isQuiet={props.total > 0}
+          />
         </details>
       </div>
       {children}
-      <Protected reader={act.actor} filter={filter} />
       {props.total > 0 && <ListActs filter={filter} offers={offerListActs(act)} />}
       <TakeAlong filter={filter} total={props.total} peran={act.actor.peran} />
     </div>
@@ -64,12 +70,11 @@ export function AnswerPage(props: AnswerProps) {
 
 function Heading({ title }: { title: string }) {
   return (
-    <div class="row">
-      <h1>{title}</h1>
-      <a class="last" href={MATCH_PATH}>
+    <PageHeading title={title}>
+      <a class="button quiet" href={MATCH_PATH}>
         {say('cocok.judul')}
       </a>
-    </div>
+    </PageHeading>
   )
 }
 
@@ -86,8 +91,11 @@ function Answer({ act, filter, view, total, isUnrecorded, lacking, aid, isNames 
           <Place reader={act.actor} filter={filter} menurut={view.menurut} />
         </p>
         <Chosen filter={filter} menurut={view.menurut} />
-        <Unknowns lacking={lacking} total={total} />
-        <AidNote basis={aid} now={act.now} isZero={total === 0} />
+        <div class="caveats">
+          <Unknowns lacking={lacking} total={total} />
+          <AidNote basis={aid} now={act.now} isZero={total === 0} />
+          <Protected reader={act.actor} filter={filter} />
+        </div>
         {isEmpty && <p>{say('bnba.kosong')}</p>}
       </div>
       {total > 0 && (
@@ -109,13 +117,18 @@ function Answer({ act, filter, view, total, isUnrecorded, lacking, aid, isNames 
 /** The same words for every filter, and the same link whether or not the officer has a client. */
 function Protected({ reader, filter }: { reader: Reader; filter: Filter }) {
   const other = hrefOf({ ...filter, dilindungi: !filter.dilindungi })
-  return (
-    <p class="hint">
+  const text = (
+    <>
       {say(filter.dilindungi ? 'bnba.hanya_dilindungi' : 'bnba.tanpa_dilindungi')}{' '}
       {TEAM_READERS.includes(reader.peran) && (
         <a href={other}>{say(filter.dilindungi ? 'bnba.ke_biasa' : 'bnba.ke_dilindungi')}</a>
       )}
-    </p>
+    </>
+  )
+  return filter.dilindungi ? (
+    <p>{text}</p>
+  ) : (
+    <CaveatTag tag={say('bnba.tanpa_dilindungi_singkat')}>{text}</CaveatTag>
   )
 }
 

@@ -105,7 +105,9 @@ async function readTotals(act: Act, filter: Filter, { per, menurut }: View) {
     totals = await countBnba(act, filter, { by: level, and: menurut })
   }
   const regions = LEVELS[level].parts.length > 0 ? [] : listRegions(filter.wilayah, level, act.actor)
-  const shapes = regions.length > 1 ? await findBatasBulk(act, regions) : []
+  const found = regions.length > 1 ? await findBatasBulk(act, regions) : []
+  // invented boundaries make no map
+  const shapes = found.every(({ buatan }) => buatan) ? [] : found
   const coverage = level === 'provinsi' && shapes.length > 0 ? await findServedCoverage(act) : undefined
   const content = (
     <TotalsView

@@ -106,8 +106,22 @@ test('a form’s empty fields leave the address', async () => {
 test('those of whom an asked fact is unknown are a link away', async () => {
   const html = await htmlOf('hendra', `${BNBA}?disabilitas=ya`)
   assert.match(textOf(html, ' '), /2 orang .*Tidak dihitung bila datanya belum ada: Disabilitas/)
+  assert.match(html, /<summary class="tag">Tanpa yang datanya belum ada<\/summary><p>Tidak dihitung/)
   const { href = '' } = linksOf(html).find(({ text }) => text === 'Disabilitas') ?? {}
   assert.match(textOf(await htmlOf('hendra', href), ' '), /60 orang .*Disabilitas: tidak diketahui/)
+})
+
+test('a list by place draws each bar once, also where invented boundaries make no map', async () => {
+  const hasMap = async () => {
+    const html = await htmlOf('hendra', `${BNBA}?unit=keluarga`)
+    assert.equal(html.match(/<progress/g)?.length, html.match(/<th scope="row"/g)?.length)
+    assert.equal(html.match(/>Cibinong<\/a>/g)?.length, 1)
+    return html.includes('peta-warna')
+  }
+  assert.equal(await hasMap(), true)
+  await testDb.owner.query('update batas_wilayah set buatan = true')
+  assert.equal(await hasMap(), false)
+  await testDb.owner.query('update batas_wilayah set buatan = false')
 })
 
 test('a zero says of how many it is not known, and an empty place says how people get in', async () => {

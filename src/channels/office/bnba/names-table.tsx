@@ -8,6 +8,7 @@ import type { Page } from '../../../measures/bnba/rows.ts'
 import { PAGE_ROWS, SHOWN_COLUMNS } from '../../../measures/bnba/show-names.ts'
 import { sayCell, sayColumn } from '../../../measures/bnba/words.ts'
 import { Marked } from '../../../platform/web/in-language.tsx'
+import { ButtonRow, RowList } from '../../../platform/web/office/row.tsx'
 import { TICKS_FORM } from './act/act-pages.tsx'
 import { BNBA, hrefOf } from '../../../measures/bnba/pages/address.ts'
 import { HiddenFilter } from '../../../measures/bnba/pages/filter-form.tsx'
@@ -18,13 +19,11 @@ export function AskPurpose({ filter }: { filter: Filter }) {
     <form class="card" action={BNBA}>
       <h2>{say('bnba.untuk_apa')}</h2>
       <HiddenFilter filter={filter} />
-      <div class="row">
+      <RowList>
         {KEPERLUAN_ORANG.map((keperluan) => (
-          <button class="send" name="keperluan" value={keperluan}>
-            {say(`bnba.keperluan.${keperluan}`)}
-          </button>
+          <ButtonRow name="keperluan" value={keperluan} title={say(`bnba.keperluan.${keperluan}`)} />
         ))}
-      </div>
+      </RowList>
       <p class="hint">{say('orang.dicatat')}</p>
     </form>
   )

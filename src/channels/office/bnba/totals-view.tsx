@@ -12,12 +12,13 @@ import {
 } from '../../../measures/bnba/totals.ts'
 import { sayCondition, sayUnit, sayValue } from '../../../measures/bnba/words.ts'
 import type { Batas } from '../../../measures/peta/batas-store.ts'
-import { Bar } from '../../../measures/indikator/pages/charts.tsx'
 import { Figures } from '../../../measures/indikator/pages/lima-t.tsx'
 import { type Coverage, nameCovered } from '../../../measures/peta/pages/coverage.ts'
-import { AreaBars } from '../../../measures/peta/pages/area-bars.tsx'
 import { ShadedPeta } from '../../../measures/peta/pages/shaded-peta.tsx'
 import { Marked } from '../../../platform/web/in-language.tsx'
+import { OfficeCard } from '../../../platform/web/office/card.tsx'
+import { CaveatTag } from '../../../platform/web/office/caveat.tsx'
+import { PartMeter } from '../../../platform/web/office/meter.tsx'
 import { BNBA, hrefOf, namesHref } from '../../../measures/bnba/pages/address.ts'
 import { HiddenFilter, Select } from '../../../measures/bnba/pages/filter-form.tsx'
 import { listOwnLevels, sayCounted } from '../../../measures/bnba/pages/places.ts'
@@ -27,7 +28,7 @@ interface TotalsProps {
   totals: Totals
   level: Level
   menurut: ConditionKey | undefined
-  /** Of the regions that the map shows; none within a village. */
+  /** Of the regions that the map shows; none within a village, or without real boundaries. */
   shapes: readonly Batas[]
   /** On a map of provinces: how much of each takes cases. */
   coverage?: ((provinsi: string) => Coverage) | undefined
@@ -40,8 +41,6 @@ interface Line extends Count {
   isUnknown?: boolean
 }
 
-const [SHADE, UNKNOWN_SHADE] = [3, 0]
-
 /** Bars beside the map: of the places, or of a dimension, whose numbers by place then follow in a table. */
 export function TotalsView(props: TotalsProps) {
   const { totals, level, menurut, shapes } = props
@@ -50,18 +49,24 @@ export function TotalsView(props: TotalsProps) {
     <>
       <Splitter {...props} />
       {lines.length + shapes.length > 0 && (
-        <Figures>
-          <div class="split">
+        <div class="split">
+          <OfficeCard>
             <Bars
               head={menurut ? sayCondition(menurut) : say(`bnba.tingkat.${level}`)}
               totals={totals}
               lines={lines}
             />
-            {shapes.length > 0 && <Peta {...props} />}
-          </div>
-        </Figures>
+            {menurut === 'menerima' && (
+              <CaveatTag tag={say('bnba.tumpang_singkat')}>{say('bnba.tumpang')}</CaveatTag>
+            )}
+          </OfficeCard>
+          {shapes.length > 0 && (
+            <Figures>
+              <Peta {...props} />
+            </Figures>
+          )}
+        </div>
       )}
-      {menurut === 'menerima' && <p class="hint">{say('bnba.tumpang')}</p>}
       {totals.places.length === 0 ? (
         <SplitLinks {...props} />
       ) : (
@@ -138,13 +143,11 @@ function Bars({ head, totals, lines }: { head: string; totals: Totals; lines: re
       </thead>
       <tbody>
         {lines.map((line) => (
-          <tr>
+          <tr class={line.isUnknown ? 'unknown' : undefined}>
             <RowHead {...line} />
             <Total count={line} />
             <td>
-              <Bar
-                parts={[{ width: (100 * line.total) / most, shade: line.isUnknown ? UNKNOWN_SHADE : SHADE }]}
-              />
+              <PartMeter value={line.total} max={most} />
             </td>
           </tr>
         ))}
@@ -180,7 +183,6 @@ function Peta({ totals: { filter, places }, menurut, shapes, coverage }: TotalsP
       return { nama, text: wordsIn(bahasaShown()).peta.tidakDihitung, value: null, href: null, bentuk }
     return { ...nameCovered(nama, own), nama, text, value, href, bentuk }
   })
-  if (shapes.every(({ buatan }) => buatan)) return <AreaBars areas={areas.filter(({ value }) => value)} />
   const note = menurut && say('bnba.warna_peta')
   return <ShadedPeta bahasa={bahasaShown()} areas={areas} origins={shapes} note={note} />
 }

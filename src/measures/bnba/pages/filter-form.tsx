@@ -15,6 +15,8 @@ import { BNBA } from './address.ts'
 import { isOwnPlace, listPlaceChoices, sayPlace } from './places.ts'
 
 interface FormProps {
+  /** An answer above the form has the filled button. */
+  isQuiet?: boolean
   reader: Reader
   /** Programmes that this register does not offer. */
   unoffered: readonly string[]
@@ -63,7 +65,7 @@ export function FilterForm(props: FormProps) {
             <div class="fields">{fieldsOf(groups.get(group))}</div>
           </details>
         ))}
-        <button class="send last">{say('tampilkan')}</button>
+        <button class={props.isQuiet ? 'button quiet last' : 'send last'}>{say('tampilkan')}</button>
       </div>
     </form>
   )

@@ -1,22 +1,21 @@
 import { say } from '../../../platform/lib/language.ts'
+import { OfficeCard } from '../../../platform/web/office/card.tsx'
+import { ListRow, RowList } from '../../../platform/web/office/row.tsx'
 import type { ReadyList } from '../ready-lists.ts'
 import { hrefOf } from './address.ts'
 
 /** Links only: a list is counted when it is opened. */
 export function ReadyLinks({ lists }: { lists: readonly ReadyList[] }) {
   return (
-    <div class="card ready">
+    <div class="split">
       {[...Map.groupBy(lists, ({ group }) => group)].map(([group, own]) => (
-        <section>
-          <h2>{say(`bnba.kelompok.${group}`)}</h2>
-          <ul>
+        <OfficeCard title={say(`bnba.kelompok.${group}`)}>
+          <RowList>
             {own.map(({ key, filter }) => (
-              <li>
-                <a href={hrefOf(filter)}>{say(`bnba.siap.${key}`)}</a>
-              </li>
+              <ListRow href={hrefOf(filter)} title={say(`bnba.siap.${key}`)} />
             ))}
-          </ul>
-        </section>
+          </RowList>
+        </OfficeCard>
       ))}
     </div>
   )

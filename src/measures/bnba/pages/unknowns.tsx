@@ -1,5 +1,6 @@
 import type { Act } from '../../../platform/audit/act.ts'
 import { say } from '../../../platform/lib/language.ts'
+import { CaveatTag } from '../../../platform/web/office/caveat.tsx'
 import type { Filter } from '../filter.ts'
 import { type Lacking, listBases, listLacking } from '../lacking.ts'
 import { countBnba } from '../totals.ts'
@@ -30,12 +31,18 @@ export async function isUnrecorded(act: Act, filter: Filter, lacking: readonly L
 
 export function Unknowns({ lacking, total }: { lacking: readonly Lacking[]; total: number }) {
   if (lacking.length === 0) return null
-  return (
-    <p class={total > 0 ? 'unknowns dim' : 'unknowns note warn'}>
-      {say(total > 0 ? 'bnba.belum_dihitung' : 'bnba.belum_tentu')}{' '}
-      {lacking.map(({ text, filter }) => (
-        <a href={hrefOf(filter)}>{text}</a>
-      ))}
+  const links = lacking.map(({ text, filter }) => (
+    <a class="unknown" href={hrefOf(filter)}>
+      {text}
+    </a>
+  ))
+  return total > 0 ? (
+    <CaveatTag tag={say('bnba.tanpa_data')}>
+      {say('bnba.belum_dihitung')} {links}
+    </CaveatTag>
+  ) : (
+    <p class="note warn">
+      {say('bnba.belum_tentu')} {links}
     </p>
   )
 }
