@@ -1,5 +1,8 @@
 import type { VNode } from 'preact'
 import { findWords, say } from '../../../platform/lib/language.ts'
+import { CaveatTag } from '../../../platform/web/office/caveat.tsx'
+import { MenuButton } from '../../../platform/web/office/menu-button.tsx'
+import { PageHeading } from '../../../platform/web/office/page-heading.tsx'
 import { formatPeriode } from '../../../core/periode/calendar.ts'
 import { addPeriode, periodeOf, previousPeriode } from '../../../core/periode/wib.ts'
 import type { Choice, Link } from '../../../core/perkara/look.ts'
@@ -21,38 +24,31 @@ interface MonthPageProps extends MonthView {
 const MONTHS = 6
 
 export function MonthPage(props: MonthPageProps): VNode {
-  const { shown, steps, at, checks = [], unfinished = [], isUnfinishedFirst, lastMonth = [], pages } = props
+  const { shown, steps, at, checks = [], unfinished = [], isUnfinishedFirst, lastMonth = [] } = props
+  const isMine = steps[at]?.turn?.isMine
   const periode = previousPeriode(shown.periode)
   const next = { href: withQuery(MONTH_PAGE, { ...shown, periode }), text: say('bulan.buka_lalu') }
   const last = lastMonth.length > 0 ? [{ title: formatPeriode(periode), rows: lastMonth, next }] : []
   return (
-    <div class="month">
+    <div class="month bulan">
       <Heading {...props} />
       <Steps {...props} />
       <div class="two">
         <div>
+          {!isMine && <OwnTurns {...props} />}
           {steps[at] && <OpenStep {...props} step={steps[at]} />}
-          <OwnTurns {...props} />
+          {isMine && <OwnTurns {...props} />}
           <Sections sections={isUnfinishedFirst ? [...unfinished, ...checks] : checks} />
-          {props.hasCounts && <p class="hint">{say('bulan.yang_dihitung')}</p>}
         </div>
         <div class="counts">
           <Sections sections={isUnfinishedFirst ? last : [...unfinished, ...last]} />
         </div>
       </div>
-      {pages.length > 0 && (
-        <nav class="row" aria-label={say('bulan.juga')}>
-          <span class="dim">{say('bulan.juga')}</span>
-          {pages.map(({ href, text }) => (
-            <a href={href}>{text}</a>
-          ))}
-        </nav>
-      )}
     </div>
   )
 }
 
-function Heading({ shown, lists = [], regencies, clock, now }: MonthPageProps): VNode {
+function Heading({ shown, lists = [], regencies, clock, pages, now }: MonthPageProps): VNode {
   const chip = (name: keyof typeof shown, value: string, text: string, isMine = false): VNode => (
     <li>
       <a
@@ -65,20 +61,27 @@ function Heading({ shown, lists = [], regencies, clock, now }: MonthPageProps): 
   )
   const months = Array.from({ length: MONTHS }, (_, n) => addPeriode(periodeOf(now), -n))
   return (
-    <div class="row">
-      <h1>{formatPeriode(shown.periode)}</h1>
+    <>
+      <PageHeading
+        title={formatPeriode(shown.periode)}
+        lead={clock && <span class={clock.isSoon ? 'tag warn' : undefined}>{clock.text}</span>}
+      >
+        <MenuButton
+          title={say('bulan.lain')}
+          links={months.map((periode) => ({
+            href: withQuery(MONTH_PAGE, { ...shown, periode }),
+            text: formatPeriode(periode),
+          }))}
+        />
+        <MenuButton title={say('bulan.juga')} links={pages} />
+      </PageHeading>
       <ul class="chips">
         {lists.map(({ kegiatan, isMine }) =>
           chip('kegiatan', kegiatan, say(`bulan.daftar.${kegiatan}`), isMine),
         )}
         {regencies.length > 1 && regencies.map(({ value, text }) => chip('kode_kabkota', value, text))}
       </ul>
-      {clock && <span class={clock.isSoon ? 'tag warn' : 'hint'}>{clock.text}</span>}
-      <details>
-        <summary>{say('bulan.lain')}</summary>
-        <ul class="chips">{months.map((periode) => chip('periode', periode, formatPeriode(periode)))}</ul>
-      </details>
-    </div>
+    </>
   )
 }
 
@@ -102,16 +105,27 @@ function Steps({ shown, steps, at, notes = [] }: MonthPageProps): VNode {
   )
 }
 
-function OpenStep({ step, facts = [], more, now }: MonthPageProps & { step: MonthStep }): VNode {
+function OpenStep({ step, facts = [], more, hasCounts, now }: MonthPageProps & { step: MonthStep }): VNode {
   const { turn, own, start } = step
   const main = turn?.isMine ? { href: turn.href, text: tellButton(turn) } : own ? undefined : start
   const hint = findWords(turn ? `bulan.petunjuk.${turn.name}` : `bulan.diam.${step.idle}.petunjuk`)
   const said = [...facts, ...tellAwaited(step, now)]
   return (
     <section class="card next">
-      <h2>{tellState(step)}</h2>
-      {turn?.isMine && <span class="tag info">{say('bulan.giliran_anda')}</span>}
-      {said.length > 0 && <p>{said.join(' ')}</p>}
+      <header>
+        <h2>{tellState(step)}</h2>
+        {turn?.isMine && <span class="tag info">{say('bulan.giliran_anda')}</span>}
+      </header>
+      {said.length > 0 && (
+        <ul>
+          {said.map((line) => (
+            <li>{line}</li>
+          ))}
+        </ul>
+      )}
+      {hasCounts && (
+        <CaveatTag tag={say('bulan.yang_dihitung_singkat')}>{say('bulan.yang_dihitung')}</CaveatTag>
+      )}
       {hint && <p class="dim">{hint}</p>}
       <div class="row">
         {main && (
@@ -119,7 +133,11 @@ function OpenStep({ step, facts = [], more, now }: MonthPageProps & { step: Mont
             {main.text}
           </a>
         )}
-        {more && more.href !== main?.href && <a href={more.href}>{more.text}</a>}
+        {more && more.href !== main?.href && (
+          <a class="button quiet" href={more.href}>
+            {more.text}
+          </a>
+        )}
       </div>
     </section>
   )

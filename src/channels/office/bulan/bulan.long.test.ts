@@ -137,7 +137,7 @@ test('all roles see the same step, freezing waits for the unfinished until the d
   )
   assert.match(await open('hendra', form), /menunda 3 keluarga \(3 orang\)/)
   assert.deepEqual(await listHeadTasks(), ['Usulan, November 2026'])
-  await sees('budi', /siap dikunci .*Menunggu kepala dinas.*Giliran Anda .*Mulai verifikasi/)
+  await sees('budi', /Giliran Anda .*Mulai verifikasi .*siap dikunci .*Menunggu kepala dinas/)
   await sees('hendra', /Usulan giliran Anda PBI-JKN/, undefined, '?kegiatan=pbi')
   for (const who of ['hendra', 'budi', 'surya'] as const)
     assert.match(await open(who, '/petugas'), /Bulan ini: langkah 3 dari 6/)

@@ -16,16 +16,16 @@ export function inPhases(cases: readonly MonthCase[], phases: readonly Phase[]):
   return cases.filter(({ phase }) => phase !== null && phases.includes(phase))
 }
 
-function tellFamilies(cases: readonly MonthCase[]): string {
-  return formatAngka(bahasaShown(), new Set(cases.map(({ family }) => family)).size)
+function sumFamilies(cases: readonly MonthCase[]): number {
+  return new Set(cases.map(({ family }) => family)).size
 }
 
 /** The few words under the first two steps. */
 export function noteCases(cases: readonly MonthCase[]): string[] {
-  const sudah = tellFamilies(inPhases(cases, ['siap', 'beku', ...ENDORSED]))
+  const sudah = sumFamilies(inPhases(cases, ['siap', 'beku', ...ENDORSED]))
   return [
-    say('bulan.keluarga', { jumlah: tellFamilies(cases) }),
-    say('bulan.diperiksa', { sudah, belum: tellFamilies(inPhases(cases, EARLY)) }),
+    say('bulan.keluarga', { jumlah: sumFamilies(cases) }),
+    say('bulan.diperiksa', { sudah, belum: sumFamilies(inPhases(cases, EARLY)) }),
   ]
 }
 
@@ -80,10 +80,10 @@ export function lookUnfinished({ kegiatan }: BatchAsk, cases: readonly MonthCase
     const text = inPhases(early, phases).length > own.length ? `${name} (${say(`status.${status}`)})` : name
     return [
       { text, href: hrefOf(BATCH_KINDS[kegiatan].jenis, { bagian: 'semua', status }) },
-      tellFamilies(own),
+      formatAngka(bahasaShown(), sumFamilies(own)),
     ]
   })
-  const title = say('bulan.belum_selesai', { jumlah: tellFamilies(inPhases(cases, EARLY)) })
+  const title = say('bulan.belum_selesai', { jumlah: sumFamilies(inPhases(cases, EARLY)) })
   return rows.length > 0 ? [{ title, rows }] : []
 }
 
@@ -91,7 +91,7 @@ export function lookUnfinished({ kegiatan }: BatchAsk, cases: readonly MonthCase
 export async function lookOutcome(act: Act, list: BatchAsk): Promise<Section['rows']> {
   const counts = await countEndorsed(act, list)
   return ENDORSED.flatMap((phase) => {
-    const jumlah = formatAngka(bahasaShown(), counts.get(phase) ?? 0)
+    const jumlah = counts.get(phase) ?? 0
     return counts.has(phase) ? [[say(`bulan.di.${phase}`), say('bulan.orang', { jumlah })]] : []
   })
 }
