@@ -88,7 +88,8 @@ test('a count without data says so, on the home page and on its list, and a true
   const home = await read('hendra', '/petugas')
   for (const title of ['Gagal dibayar', 'Hamil, tanpa jaminan PBI']) {
     assert.ok(home.includes(`${title} Belum tercatat`), home)
-    assert.match(await open('hendra', await follow('hendra', '/petugas', title)), /<strong>Belum tercatat/)
+    const link = linksOf(await open('hendra', '/petugas')).find(({ text }) => text.startsWith(title))
+    assert.match(await open('hendra', link?.href ?? ''), /<strong>Belum tercatat/)
   }
   assert.match(home, /Anak tidak sekolah 0/, 'there is no child')
 })
@@ -111,7 +112,7 @@ test('a list is taken from the page, and its download stands there afterwards', 
   assert.match(page, /Rp1\.000\.000 Perkiraan .* Tersalur Belum ada laporan Belum dilaporkan Rp1\.000\.000/)
   assert.match(
     page,
-    /November 2026: menunggu laporan .* Unggah laporan pembayaran .* Daftar yang sudah diambil/,
+    /Unggah laporan pembayaran .* November 2026: menunggu laporan .* Daftar yang sudah diambil/,
   )
 })
 
@@ -150,9 +151,17 @@ test('a report shows what reached those who are owed, the excess apart, and its 
     page,
     /Dibayar tanpa hak 1 Rp200\.000 Dibayar lebih 1 Rp1\.800\.000 Belum dilaporkan dibayar 2 Rp400\.000/,
   )
-  assert.match(await read('budi', INDEX), /\(BPNT\) Rp400\.000 Rp600\.000 5 temuan 4 tugas Anda/)
+  assert.match(
+    await read('budi', INDEX),
+    /\(BPNT\) Rp400\.000 dari Rp1\.000\.000 perkiraan Rp600\.000 5 temuan 4 tugas Anda/,
+  )
+  assert.deepEqual(
+    mainOf(await open('budi', INDEX)).match(/(?<=<progress class="meter" )value="\d+" max="\d+"/g),
+    ['value="400000" max="1000000"'],
+    'the excess fills no meter, and an unknown amount has none',
+  )
   assert.match(await read('gita', BPNT), /Tersalur Rp400\.000/)
-  assert.match(await read('hendra', BPNT, 'en'), /Paid Rp400,000 .* Check the findings/)
+  assert.match(await read('hendra', BPNT, 'en'), /Check the findings .* Paid Rp400,000/)
   const failed = await follow('hendra', BPNT, 'Gagal atau dikembalikan')
   const decide = linksOf(await open('hendra', failed)).find(({ href }) => href.includes('decideSusulan'))
   assert.match(await read('hendra', decide?.href ?? ''), /Bu Retur/)
@@ -261,9 +270,11 @@ test('a village reads its own programme and only the rules of others, and a dist
     /Anggaran Rp36\.000\.000 12 tahap .* Tahap 10 \(Oktober 2026\): 1 temuan/,
   )
   await assertFits('rina', page)
+  assert.match(await open('rina', page), /"Perlu diperhatikan"><ul.*?Kelurahan tidak punya Dana Desa/)
+  assert.match(await read('rina', page, 'en'), /Rp36,000,000 12 rounds/)
   assert.match(
     await read('rina', INDEX),
-    /Keterangan BLT Dana Desa, [\w ,]+ Tambah penerima .* 1 temuan .* Buat BLT Kelurahan/,
+    /Buat BLT Kelurahan .* Keterangan BLT Dana Desa, [\w ,]+ .* 1 temuan .*Tambah penerima/,
   )
   const form = await follow('rina', await follow('rina', page, 'Periksa temuan'), 'Jawab')
   await fillForm(
@@ -284,12 +295,29 @@ test('a village reads its own programme and only the rules of others, and a dist
   assert.equal((await read('budi', `${INDEX}?cari=karadenan`)).match(/BLT Dana Desa/g)?.length, 1)
 })
 
+test('a village’s programme is folded once its last round is past and closed', async () => {
+  const folded = async () =>
+    (await read('darma', `${INDEX}?cari=pondok+rajeg`)).split('sudah berakhir')[1] ?? ''
+  assert.doesNotMatch(await folded(), /BLT Dana Desa/)
+  await owner.query(`update anggaran set mulai = '2026-10', jumlah_tahap = 1 where program = $1`, [BLT])
+  assert.match(await folded(), /BLT Dana Desa, Pondok Rajeg/)
+  assert.match(await read('darma', `${INDEX}/${BLT}`, 'en'), /Rp36,000,000 1 round /)
+})
+
 test('in January the programmes and the head’s home show last year’s rupiah, and name that year', async () => {
   await testDb.setJam('2027-01-02T09:00:00+07:00')
   await storeTotals(regency.setara, actor('sistem'), { kode_kabkota: '3201' })
   const [, paid = ''] =
     /Tersalur (Rp[\d.]+)/.exec(await read('hendra', `${BPNT}?tahun=2026`)) ?? assert.fail()
-  assert.ok((await read('hendra', INDEX)).includes(`(BPNT) ${paid} (tahun 2026)`))
+  const [, before = '', now = '', ended = ''] = (await read('hendra', INDEX)).split(
+    /Tahun 2026|Tahun 2027|2 program sudah berakhir/,
+  )
+  assert.ok(before.includes(`(BPNT) ${paid} dari`), before)
+  assert.match(before, /\(BPNT\) .*\d temuan/)
+  assert.match(now, /\(BPNT\) Belum ada laporan/)
+  assert.doesNotMatch(now, /temuan|Tunai/)
+  assert.match(ended, /Bantuan Langsung Tunai Desa .* berakhir Desember 2026/)
+  assert.match(await read('hendra', `${INDEX}?tahun=2026`), /Langsung Tunai Desa .* 1 program sudah berakhir/)
   const page = await read('hendra', BPNT)
   assert.ok(page.includes(`Tersalur (tahun 2026) ${paid}`), page)
   assert.match(page, /Serahkan kepada penyalur: Januari 2027/)

@@ -185,11 +185,12 @@ function linkOpening({ actor }: Act, state: State): Link[] {
   return [{ href: actAddress(tindakan, { anggaran_id }), text: say(tindakan) }]
 }
 
-/** The page's one main action. */
-export function MainButton({ href, text, fields }: NonNullable<Step['main']>): VNode {
+/** The page's one main action. `isQuiet`: a request that waits for this officer has the filled button. */
+export function MainButton(props: NonNullable<Step['main']> & { isQuiet?: boolean }): VNode {
+  const { href, text, fields, isQuiet } = props
   if (!fields)
     return (
-      <a class="button" href={href}>
+      <a class={isQuiet ? 'button quiet' : 'button'} href={href}>
         {text}
       </a>
     )
@@ -198,7 +199,7 @@ export function MainButton({ href, text, fields }: NonNullable<Step['main']>): V
       {Object.entries(fields).map(([name, value]) => (
         <input type="hidden" name={name} value={value} />
       ))}
-      <button class="send">{text}</button>
+      <button class={isQuiet ? 'button quiet' : 'send'}>{text}</button>
     </form>
   )
 }

@@ -134,5 +134,7 @@ export function tellReturned(sums: Sums): Tile {
 }
 
 export function tellMoney(sums: Sums): Tile[] {
-  return [tellPaid(sums), tellOutstanding(sums), tellReturned(sums)]
+  const hasShare = hasReport(sums) && sums.owed > 0 && sums.unknown === 0
+  const paid = { ...tellPaid(sums), ...(hasShare && { share: (sums.paid - sums.excess) / sums.owed }) }
+  return [paid, tellOutstanding(sums), tellReturned(sums)]
 }

@@ -8,11 +8,11 @@ export function readLastYear(act: Act, tahun: string, which: RawBuilder<unknown>
   return sumTotals(act, sql`${which} and starts_with(periode, ${yearBefore(tahun)})`)
 }
 
-/** "Rp400.000 (tahun 2026)", on a page of 2027. */
+/** "Tersalur (tahun 2026)", on a page of 2027. */
 export function markLastYear(kata: string, tahun: string): string {
   return say('buku.tahun_lalu', { kata, tahun: yearBefore(tahun) })
 }
 
-function yearBefore(tahun: string): string {
+export function yearBefore(tahun: string): string {
   return String(Number(tahun) - 1)
 }

@@ -1,7 +1,7 @@
 import type { VNode } from 'preact'
 import type { Act } from '../../../platform/audit/act.ts'
 import type { Shown } from '../../../platform/http/add-page.ts'
-import { Marked } from '../../../platform/web/in-language.tsx'
+import { ListRow, RowList } from '../../../platform/web/office/row.tsx'
 import { chooseMain } from '../../../benefits/anggaran/pages/choose-main.ts'
 import type { LocalPart } from '../../../benefits/anggaran/pages/local-part.tsx'
 import { MainButton, StepLine } from '../../../benefits/anggaran/pages/next-card.tsx'
@@ -12,9 +12,10 @@ import {
   DetailsPart,
   Facts,
   FindingsCard,
-  Links,
   Periods,
-  TileCard,
+  ProgramHeading,
+  QuietLink,
+  SumTiles,
   describeChosen,
   formatTitle,
   showOverview,
@@ -22,7 +23,6 @@ import {
 import type { Overview } from './read-overview.ts'
 import { programAddress } from '../../../benefits/program/public.ts'
 import { say } from '../../../platform/lib/language.ts'
-import type { Link } from '../../../core/perkara/look.ts'
 
 export function showProgram(reader: Pick<Act, 'actor'>, view: Overview): Shown {
   return view.local ? showLocal(reader, view, view.local) : showOverview(reader, view)
@@ -32,35 +32,21 @@ export function showProgram(reader: Pick<Act, 'actor'>, view: Overview): Shown {
 function showLocal(reader: Pick<Act, 'actor'>, view: Overview, local: LocalPart): Shown {
   const { scheme, tiles, chosen, details } = view
   const { next, carried } = local
-  const title = formatTitle(view)
+  const cards = [...(next?.requests ?? []), ...details.cards]
   const round = chosen && !((next || carried) && chosen.stage === 'rencana') ? chosen : undefined
   const main = chooseMain(next, carried, view)
   const body = (
     <div class="month program local">
-      <div class="row lead">
-        <div>
-          <h1>
-            <Marked text={title} />
-          </h1>{' '}
-          <span class="dim">
-            <Marked text={view.subtitle} />
-          </span>
-        </div>
-        {main && <MainButton {...main} />}
-        {next?.following?.map(QuietButton)}
-      </div>
-      {next?.warnings.map((line) => (
-        <p class="note warn">{line}</p>
-      ))}
-      {[...(next?.requests ?? []), ...details.cards].map((card) => (
+      <ProgramHeading view={view}>
+        {main && <MainButton {...main} isQuiet={cards.some(({ confirm }) => confirm)} />}
+        {next?.following?.map(QuietLink)}
+      </ProgramHeading>
+      <Warnings lines={[...(next?.warnings ?? []), ...(round?.steps.notes ?? [])]} />
+      {cards.map((card) => (
         <ApprovalCard {...card} />
       ))}
-      <div class="tiles">
-        {tiles.map((tile) => (
-          <TileCard {...tile} />
-        ))}
-      </div>
-      <div class="under-way">
+      <SumTiles tiles={tiles} />
+      <div class="card under-way">
         {next?.main && <StepLine {...next} />}
         {round && <RoundLine scheme={scheme} chosen={round} hasButton={!next?.main} />}
         <OtherRounds {...view} />
@@ -68,22 +54,24 @@ function showLocal(reader: Pick<Act, 'actor'>, view: Overview, local: LocalPart)
         {next && !next.main && <StepLine {...next} />}
       </div>
       {local.table}
-      <p class="links">
-        <Links links={view.links} />
-      </p>
       {chosen && <Periods {...view} />}
       {chosen && <RoundSums reader={reader} scheme={scheme} chosen={chosen} />}
-      <DetailsPart {...details} cards={[]} sections={[...details.sections, ...local.sections]} />
+      <DetailsPart cards={[]} sections={[...details.sections, ...local.sections]} />
     </div>
   )
-  return { title, body }
+  return { title: formatTitle(view), body }
 }
 
-function QuietButton({ href, text }: Link): VNode {
+function Warnings({ lines }: { lines: readonly string[] }): VNode | null {
+  if (lines.length === 0) return null
   return (
-    <a class="button quiet" href={href}>
-      {text}
-    </a>
+    <section class="card warnings" aria-label={say('buku.perhatikan')}>
+      <RowList>
+        {lines.map((line) => (
+          <ListRow icon="triangle-alert" tone="warn" title={line} />
+        ))}
+      </RowList>
+    </section>
   )
 }
 
@@ -97,17 +85,10 @@ function RoundLine({
   chosen: Chosen
   hasButton: boolean
 }): VNode {
-  const { main, others, upload, waiting, notes = [] } = chosen.steps
+  const { main, others, upload, waiting } = chosen.steps
   const { title, hint } = describeChosen(scheme, chosen)
   const links = [hasButton ? undefined : main, ...others, upload, ...waiting].flatMap((one) => one ?? [])
-  return (
-    <>
-      <StepLine title={title} lines={hint ? [hint] : []} others={links} />
-      {notes.map((note) => (
-        <p class="note warn">{note}</p>
-      ))}
-    </>
-  )
+  return <StepLine title={title} lines={hint ? [hint] : []} others={links} />
 }
 
 /** The bar of all rounds stands below the names, where a second round that is under way would be missed. */

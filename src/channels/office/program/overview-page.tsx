@@ -1,4 +1,4 @@
-import type { VNode } from 'preact'
+import type { ComponentChildren, VNode } from 'preact'
 import type { Act } from '../../../platform/audit/act.ts'
 import { findWords, say } from '../../../platform/lib/language.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
@@ -21,10 +21,16 @@ import {
   type Tile,
 } from '../../../benefits/pembayaran/public.ts'
 import { programAddress } from '../../../benefits/program/public.ts'
+import { MainButton } from '../../../benefits/anggaran/pages/next-card.tsx'
 import { ApprovalCard } from '../../../core/perkara/approval/approval-card.tsx'
 import type { Shown } from '../../../platform/http/add-page.ts'
 import { formatMinute } from '../../../core/periode/clock.ts'
 import { Marked } from '../../../platform/web/in-language.tsx'
+import { MenuButton } from '../../../platform/web/office/menu-button.tsx'
+import { PartMeter } from '../../../platform/web/office/meter.tsx'
+import { PageHeading } from '../../../platform/web/office/page-heading.tsx'
+import { ListRow, RowList } from '../../../platform/web/office/row.tsx'
+import { FigureTile, FigureTiles } from '../../../platform/web/office/tile.tsx'
 import { Sections } from '../../../core/perkara/sections.tsx'
 import type { Details } from './read-details.ts'
 import type { Overview } from './read-overview.ts'
@@ -34,17 +40,21 @@ export type Chosen = NonNullable<Overview['chosen']>
 
 /** A programme's year: its sums, its periods, and what to do next. */
 export function showOverview(reader: Pick<Act, 'actor'>, view: Overview): Shown {
-  const { scheme, tiles, chosen, details } = view
-  const title = formatTitle(view)
+  const { scheme, region, tahun, years, tiles, chosen, details } = view
+  const kode_kabkota = region.choices.length > 0 ? region.kode_kabkota : undefined
   const next = chosen ? <NextCard scheme={scheme} chosen={chosen} /> : <p>{say('buku.tahun_kosong')}</p>
   const body = (
     <div class="month program">
-      <Heading {...view} title={title} />
-      <div class="tiles">
-        {tiles.map((tile) => (
-          <TileCard {...tile} />
-        ))}
-      </div>
+      <ProgramHeading view={view}>
+        {chosen?.steps.main && <MainButton {...chosen.steps.main} />}
+      </ProgramHeading>
+      <Years
+        years={years}
+        tahun={tahun}
+        hrefOf={(year) => programAddress(scheme.program, { tahun: year, kode_kabkota })}
+      />
+      <RegionForm region={region} kept={{ tahun }} />
+      <SumTiles tiles={tiles} />
       {chosen && <Periods {...view} />}
       <div class="two">
         <div>{next}</div>
@@ -53,53 +63,41 @@ export function showOverview(reader: Pick<Act, 'actor'>, view: Overview): Shown 
       <DetailsPart {...details} />
     </div>
   )
-  return { title, body }
+  return { title: formatTitle(view), body }
 }
 
 export function formatTitle({ scheme, tahun }: Overview): string {
   return scheme.nama.includes(tahun) ? scheme.nama : `${scheme.nama} ${tahun}`
 }
 
-function Heading({
-  title,
-  subtitle,
-  links,
-  scheme,
-  region,
-  tahun,
-  years,
-}: Overview & { title: string }): VNode {
-  const kode_kabkota = region.choices.length > 0 ? region.kode_kabkota : undefined
+/** `children`: the next step. The first of the programme's other pages is a button too, and the rest is a menu. */
+export function ProgramHeading({ view, children }: { view: Overview; children: ComponentChildren }): VNode {
+  const { subtitle, links, local, details } = view
+  const changes = local?.links ?? []
   return (
-    <>
-      <div class="row">
-        <h1>
-          <Marked text={title} />
-        </h1>
-        <span class="dim">
-          <Marked text={subtitle} />
-        </span>
-        <span class="last links">
-          <Links links={links} />
-        </span>
-      </div>
-      <Years
-        years={years}
-        tahun={tahun}
-        hrefOf={(year) => programAddress(scheme.program, { tahun: year, kode_kabkota })}
+    <PageHeading title={<Marked text={formatTitle(view)} />} lead={subtitle && <Marked text={subtitle} />}>
+      {children}
+      {links.slice(0, 1).map(QuietLink)}
+      <MenuButton
+        title={say(changes.length > 0 ? 'buku.kelola' : 'buku.lainnya')}
+        links={[...changes, ...links.slice(1), ...details.acts]}
       />
-      <RegionForm region={region} kept={{ tahun }} />
-    </>
+    </PageHeading>
   )
 }
 
-export function Links({ links }: { links: readonly Link[] }): VNode[] {
-  return links.map(({ href, text }) => <a href={href}>{text}</a>)
+export function QuietLink({ href, text }: Link): VNode {
+  return (
+    <a class="button quiet" href={href}>
+      {text}
+    </a>
+  )
 }
 
 export function Years(props: {
   years: readonly string[]
-  tahun: string
+  /** The chosen one. */
+  tahun: string | undefined
   hrefOf: (tahun: string) => string
 }): VNode | null {
   if (props.years.length < 2) return null
@@ -116,14 +114,21 @@ export function Years(props: {
   )
 }
 
-export function TileCard({ title, value, hints, share, href }: Tile): VNode {
+export function SumTiles({ tiles }: { tiles: readonly Tile[] }): VNode {
   return (
-    <div class="card">
-      {title}{' '}
-      <b class={/\d/.test(value) ? undefined : 'words'}>{href ? <a href={href}>{value}</a> : value}</b>{' '}
-      {share !== undefined && <progress value={share} aria-hidden="true" />}
-      <span class="hint">{hints.join(' · ')}</span>
-    </div>
+    <FigureTiles>
+      {tiles.map(({ title, value, hints, share, href }) => (
+        <FigureTile
+          label={title}
+          value={value}
+          isWords={!/\d/.test(value)}
+          hint={hints.join(' · ')}
+          href={href}
+        >
+          {share !== undefined && <PartMeter value={share} max={1} />}
+        </FigureTile>
+      ))}
+    </FigureTiles>
   )
 }
 
@@ -184,24 +189,15 @@ function NextCard({ scheme, chosen }: { scheme: Scheme; chosen: Chosen }): VNode
       <h2>{title}</h2>
       {sums && <Facts sums={sums} />}
       <p class="dim">{hint}</p>
-      <div class="row">
-        {steps.main && (
-          <a class="button" href={steps.main.href}>
-            {steps.main.text}
-          </a>
-        )}
-        <Links links={steps.others} />
-      </div>
+      {steps.others.length > 0 && <div class="row">{steps.others.map(QuietLink)}</div>}
       {steps.waiting.length > 0 && (
         <>
           <h3>{say('buku.juga_menunggu')}</h3>
-          <ul>
+          <RowList>
             {steps.waiting.map(({ href, text }) => (
-              <li>
-                <a href={href}>{text}</a>
-              </li>
+              <ListRow href={href} title={text} />
             ))}
-          </ul>
+          </RowList>
         </>
       )}
     </section>
@@ -273,30 +269,19 @@ export function FindingsCard(props: { reader: Pick<Act, 'actor'>; scheme: Scheme
           </a>
         </p>
       )}
-      {steps.upload && (
-        <p>
-          <a class="button quiet" href={steps.upload.href}>
-            {steps.upload.text}
-          </a>
-        </p>
-      )}
+      {steps.upload && <p>{QuietLink(steps.upload)}</p>}
       {sums && <span class="hint">{say('buku.dihitung', { kapan: formatMinute(sums.waktu) })}</span>}
     </section>
   )
 }
 
-export function DetailsPart({ cards, sections, acts }: Details): VNode {
+export function DetailsPart({ cards, sections }: Pick<Details, 'cards' | 'sections'>): VNode {
   return (
     <>
       {cards.map((card) => (
         <ApprovalCard {...card} />
       ))}
       <Sections sections={sections} />
-      {acts.length > 0 && (
-        <p class="links">
-          <Links links={acts} />
-        </p>
-      )}
     </>
   )
 }

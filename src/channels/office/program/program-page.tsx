@@ -9,8 +9,10 @@ import type { Program } from '../../../core/aturan/program.ts'
 import type { Shown } from '../../../platform/http/add-page.ts'
 import type { Frame } from '../frame/frame.tsx'
 import { Marked } from '../../../platform/web/in-language.tsx'
+import { MenuButton } from '../../../platform/web/office/menu-button.tsx'
+import { PageHeading } from '../../../platform/web/office/page-heading.tsx'
 import { Sections } from '../../../core/perkara/sections.tsx'
-import { DetailsPart, Links } from './overview-page.tsx'
+import { DetailsPart, QuietLink } from './overview-page.tsx'
 import type { Details } from './read-details.ts'
 
 /** One programme: who gets it, how much, and by which law. */
@@ -31,24 +33,15 @@ export function showRules(props: {
           ‹ <Marked text={back.text} />
         </a>
       </p>
-      <div class="row">
-        <h1>
-          <Marked text={program.nama} />
-        </h1>
+      <PageHeading title={<Marked text={program.nama} />} lead={<Marked text={program.kata} />}>
         {canDraft && (
           <a class="button" href={`${PROGRAM_PAGE}/${program.program}/coba`}>
             {say('program.coba')}
           </a>
         )}
-        {more && (
-          <span class="last links">
-            <Links links={more.links} />
-          </span>
-        )}
-      </div>
-      <p>
-        <Marked text={program.kata} />
-      </p>
+        {more?.links.map(QuietLink)}
+        <MenuButton title={say('buku.lainnya')} links={more?.acts ?? []} />
+      </PageHeading>
       {more && <DetailsPart {...more} />}
       <p class="dim">{say('program.belum')}</p>
       <Sections sections={sections} />
@@ -118,7 +111,7 @@ export function showDraft(props: DraftPageProps): Shown {
           <a class="button" href={`${PROGRAM_PAGE}/publishProgram?${usul}`}>
             {say('program.usulkan')}
           </a>{' '}
-          <a class="button" href={`${PROGRAM_PAGE}/openRancangan?${usul}`}>
+          <a class="button quiet" href={`${PROGRAM_PAGE}/openRancangan?${usul}`}>
             {say('program.tanggapan')}
           </a>{' '}
           <span class="dim">{say('program.usulkan_kata')}</span>
@@ -162,7 +155,7 @@ function DaerahLinks({
           {say('program.usulkan_bupati')}
         </a>
       )}{' '}
-      <a class="button" href={`${PROGRAM_PAGE}/openRancangan?${usul}`}>
+      <a class={isRecorded ? 'button' : 'button quiet'} href={`${PROGRAM_PAGE}/openRancangan?${usul}`}>
         {say('program.tanggapan')}
       </a>{' '}
       {isRecorded && <span class="dim">{say('program.catat_kata')}</span>}

@@ -1,29 +1,19 @@
-import { type RawBuilder, sql } from 'kysely'
-import type { VNode } from 'preact'
 import { Type } from 'typebox'
 import type { Act } from '../../../platform/audit/act.ts'
-import { say, showIn } from '../../../platform/lib/language.ts'
-import { sumBy } from '../../../platform/lib/sum.ts'
+import { say } from '../../../platform/lib/language.ts'
+import { MenuButton } from '../../../platform/web/office/menu-button.tsx'
 import { listRounds } from '../../../core/kepesertaan/anggaran.ts'
 import { periodeOf } from '../../../core/periode/wib.ts'
-import type { Cell, Link, Section } from '../../../core/perkara/look.ts'
+import type { Link } from '../../../core/perkara/look.ts'
 import {
-  addSums,
-  formatRupiah,
-  hasReport,
   listSchemes,
-  type PeriodSums,
   reachesInto,
   readRegion,
   readsSums,
   type Region,
   type Scheme,
-  sumTotals,
-  tellOutstanding,
-  tellPaid,
 } from '../../../benefits/pembayaran/public.ts'
 import { pickNewest, PROGRAMS } from '../../../core/aturan/load-programs.ts'
-import { lookTerms } from '../../../core/aturan/look-rules.ts'
 import {
   keepOffered,
   keepReadable,
@@ -39,14 +29,15 @@ import type { OfficeDeps } from '../frame/office.ts'
 import { listAcross } from '../../../core/perkara/office/pages.ts'
 import type { Part, PartQuery, PartView } from '../parts/part.ts'
 import { withQuery } from '../../../core/perkara/queue/queue-address.ts'
-import { countItems, readWork } from '../../../core/work/read-work.ts'
+import { readWork } from '../../../core/work/read-work.ts'
+import type { WorkItem } from '../../../core/work/work.ts'
 import { listLocalActs } from '../../../benefits/anggaran/pages/local-part.tsx'
-import { linkNext } from '../../../benefits/anggaran/pages/link-next.ts'
-import { isOwner } from '../../../benefits/anggaran/own-anggaran.ts'
 import { DAERAH_PAGE, hasOwnLists } from '../../../benefits/penetapan/public.ts'
-import { Links, Years } from './overview-page.tsx'
+import { Years } from './overview-page.tsx'
 import { RegionForm } from '../../../benefits/pembayaran/pages/region-form.tsx'
-import { markLastYear, readLastYear } from './last-year.ts'
+import { readLastYear } from './last-year.ts'
+import { formatSchemeName, readYearRows, schemesSql } from './year-rows.ts'
+import { YearTables } from './year-tables.tsx'
 import { isVillageRegister } from '../../../platform/db/installation/pihak.ts'
 
 export const Tahun = Type.String({ pattern: '^2[0-9]{3}$' })
@@ -70,11 +61,16 @@ async function showPrograms(act: Act, deps: OfficeDeps, query: PartQuery): Promi
   const periode = periodeOf(act.now)
   const { tahun = periode.slice(0, 4), cari = '' } = query
   const region = await readRegion(act, deps, query['kode_kabkota'])
-  const files = isVillageRegister(act) ? [] : await listFiles(act, region)
+  const { registers = [], files = [] } = Object.groupBy(
+    isVillageRegister(act) ? [] : await listFiles(act, region),
+    ({ file }) => (file.bentuk === 'daftar' ? 'registers' : 'files'),
+  )
   const waiting = await readWaiting(act, deps)
   const readable = (await listSchemes(act, region.kode_kabkota)).filter((one) => readsSums(act, one))
   const earlier =
-    query['tahun'] || readable.length === 0 ? [] : await readLastYear(act, tahun, rowsSql(readable, region))
+    query['tahun'] || readable.length === 0
+      ? []
+      : await readLastYear(act, tahun, schemesSql(readable, region))
   const isRunning = (program: string): boolean =>
     waiting.has(program) || earlier.some((one) => one.program === program && !one.isClosed)
   const schemes = readable.filter(({ program, anggaran }) =>
@@ -86,27 +82,23 @@ async function showPrograms(act: Act, deps: OfficeDeps, query: PartQuery): Promi
   const found = chooseVillages(deps, ofVillages, cari, waiting)
   const wider = schemes.filter((one) => !ofVillages.includes(one))
   const shown = [...wider.filter((one) => one.anggaran), ...wider.filter((one) => !one.anggaran), ...found]
-  const others = files.filter(({ program }) => schemes.every((one) => one.program !== program))
   const kode_kabkota = region.choices.length > 0 ? region.kode_kabkota : undefined
   const begun = readable.flatMap(({ anggaran }) => anggaran?.mulai.slice(0, 4) ?? [])
   const years = [
     ...new Set([...begun, ...earlier.map((one) => one.periode.slice(0, 4)), periode.slice(0, 4), tahun]),
   ].toSorted()
   const hasMore = found.length < ofVillages.length
-  const rows = [
-    ...(await readRows(act, deps, shown, { tahun, region, waiting, earlier })),
-    ...others.map((one) => describeRules(one, periode)),
-  ]
-  // on a telephone, the buttons would push a village's running programme off the first screen
+  const rows = await readYearRows(act, deps, shown, { tahun, region, files, waiting, earlier })
   const isBusy = rows.some(({ next }) => next)
+  const isOneYear = rows.every((row) => row.tahun === tahun)
   return {
     title: say('program.judul'),
-    acts: isBusy ? [] : listLocalActs(act),
+    ...(await offerActs(act, deps, registers, isBusy)),
     body: (
       <>
         <Years
           years={years}
-          tahun={tahun}
+          tahun={isOneYear ? tahun : query['tahun']}
           hrefOf={(year) => withQuery(PROGRAM_PAGE, { tahun: year, kode_kabkota })}
         />
         {shown.length > 0 && <RegionForm region={region} kept={query['tahun'] ? { tahun } : {}} />}
@@ -115,9 +107,30 @@ async function showPrograms(act: Act, deps: OfficeDeps, query: PartQuery): Promi
     ),
     find: hasMore || cari !== '' ? cari : undefined,
     kept: { tahun: query['tahun'], kode_kabkota },
-    sections: [lookList(rows, tahun)],
     usulList: hasPart(publishProgram, act.actor.peran) ? await readUsul(act, deps, [publishProgram]) : [],
-    footer: <Footer acts={isBusy ? listLocalActs(act) : []} across={await readAcross(act, deps)} />,
+    footer: <YearTables rows={rows} />,
+  }
+}
+
+/** `isBusy`: a village's programme has a next step, which buttons would push off a telephone's first screen. */
+async function offerActs(
+  act: Act,
+  deps: OfficeDeps,
+  registers: readonly Program[],
+  isBusy: boolean,
+): Promise<Pick<PartView, 'acts' | 'menus'>> {
+  const creating = listLocalActs(act)
+  const rules = registers.map(({ program }) => ({
+    href: programAddress(program),
+    text: say('buku.syarat_register'),
+  }))
+  const others = [...(isBusy ? [] : creating.slice(1)), ...(await readAcross(act, deps)), ...rules]
+  return {
+    acts: isBusy ? [] : creating.slice(0, 1),
+    menus: [
+      isBusy && <MenuButton title={say('buku.buat')} icon="plus" links={creating} />,
+      <MenuButton title={say('buku.lainnya')} links={others} />,
+    ],
   }
 }
 
@@ -131,12 +144,11 @@ async function listFiles(act: Act, region: Region): Promise<Program[]> {
   return keepOffered(act, near, ({ program }) => program)
 }
 
-/** By programme: how many things wait for this officer on its pages. */
-async function readWaiting(act: Act, deps: OfficeDeps): Promise<Map<string, number>> {
+/** By programme: what waits for this officer on its pages. */
+async function readWaiting(act: Act, deps: OfficeDeps): Promise<Map<string, WorkItem[]>> {
   const sources = deps.work.filter(({ href }) => href === PROGRAM_PAGE)
   const items = (await readWork(act, sources, 'owner')).flatMap((one) => one.items)
-  const byProgram = Map.groupBy(items, ({ href = '' }) => href.split(/[/?]/)[3] ?? '')
-  return new Map([...byProgram].map(([program, own]) => [program, countItems(own)]))
+  return Map.groupBy(items, ({ href = '' }) => href.split(/[/?]/)[3] ?? '')
 }
 
 /** Those that a search finds; all, if they are few; else those in which something waits. */
@@ -144,12 +156,12 @@ function chooseVillages(
   deps: OfficeDeps,
   all: readonly Scheme[],
   cari: string,
-  waiting: ReadonlyMap<string, number>,
+  waiting: ReadonlyMap<string, unknown>,
 ): Scheme[] {
   const words = cari.toLowerCase().split(/\s+/).filter(Boolean)
   const isMeant = (one: Scheme): boolean =>
     words.length > 0
-      ? words.every((word) => nameOf(deps, one).toLowerCase().includes(word))
+      ? words.every((word) => formatSchemeName(deps, one).toLowerCase().includes(word))
       : all.length <= MOST_VILLAGES || waiting.has(one.program)
   // waiting work first; unplanned aid has no next round
   const rankOf = ({ program, anggaran }: Scheme): number =>
@@ -160,119 +172,9 @@ function chooseVillages(
     .slice(0, MOST_VILLAGES)
 }
 
-/** Many villages give their programme the same name, and several villages have one name. */
-function nameOf({ wilayah }: OfficeDeps, { nama, anggaran }: Scheme): string {
-  return [nama, ...(anggaran?.kode_desa ? wilayah.path(anggaran.kode_desa).slice(-2).toReversed() : [])].join(
-    ', ',
-  )
-}
-
-function rowsSql(schemes: readonly Scheme[], { kode_kabkota }: Region): RawBuilder<unknown> {
-  return sql`program = any (${schemes.map(({ program }) => program)}::text[])
-    and ${kode_kabkota ? sql`kode_kabkota = ${kode_kabkota}` : sql`true`}`
-}
-
-interface ShownYear {
-  tahun: string
-  region: Region
-  waiting: ReadonlyMap<string, number>
-  /** The periods of the year before, unless a year was chosen. */
-  earlier: readonly PeriodSums[]
-}
-
-/** The heading of each column. */
-const COLUMNS = {
-  name: 'program',
-  next: 'buku.berikutnya',
-  paid: 'buku.tersalur',
-  outstanding: 'buku.belum_keduanya',
-  note: 'buku.keterangan',
-} as const
-
-type Row = Partial<Record<keyof typeof COLUMNS, Cell | undefined>>
-
-async function readRows(
-  act: Act,
-  deps: OfficeDeps,
-  schemes: readonly Scheme[],
-  { tahun, region, waiting, earlier }: ShownYear,
-): Promise<Row[]> {
-  // another year's programme stands here while a round is open or something waits in it, with its own sums
-  const byForm = schemes.flatMap(({ program, anggaran }) => (anggaran ? program : []))
-  const which = sql`${rowsSql(schemes, region)} and (starts_with(periode, ${tahun}) or program = any (${byForm}::text[]))`
-  const all = schemes.length > 0 ? await sumTotals(act, which) : []
-  const kode_kabkota = region.choices.length > 0 ? region.kode_kabkota : undefined
-  const isThisYear = periodeOf(act.now).startsWith(tahun)
-  const steps = new Map<string, Link | undefined>()
-  // a step is worked out from every line of a round, and a regency's rounds have thousands
-  for (const { program, anggaran } of schemes)
-    if (anggaran?.kode_desa && isOwner(act, anggaran)) steps.set(program, await linkNext(act, deps, anggaran))
-  return schemes.map((scheme): Row => {
-    const periods = all.filter(({ program }) => program === scheme.program)
-    const before = earlier.filter(({ program }) => program === scheme.program)
-    const isNew = !periods.some(hasReport) && before.some(hasReport)
-    const sums = addSums(isNew ? before : periods)
-    const amounts = [tellPaid(sums, undefined, formatRupiah), tellOutstanding(sums, formatRupiah)]
-    const findings = sumBy(periods, ({ open }) => sumBy(open, ({ count }) => count))
-    const text = findings > 0 ? `${say('buku.langkah.temuan', { jumlah: findings })} ` : ''
-    const jumlah = waiting.get(scheme.program)
-    const href = programAddress(scheme.program, { tahun: isThisYear ? undefined : tahun, kode_kabkota })
-    const own = scheme.anggaran?.mulai.slice(0, 4) ?? tahun
-    const [paid, outstanding] = amounts.map(({ value }) => (isNew ? markLastYear(value, tahun) : value))
-    return {
-      name: { text: own === tahun ? nameOf(deps, scheme) : `${nameOf(deps, scheme)} (${own})`, href },
-      next: steps.get(scheme.program),
-      paid,
-      outstanding,
-      note: jumlah ? { text, tag: say('buku.untuk_anda', { jumlah }), tone: 'warn' } : text,
-    }
-  })
-}
-
-/** A programme of which this officer reads no sums. Its terms have no English. */
-function describeRules(program: Program, periode: string): Row {
-  return {
-    name: { text: program.nama, href: programAddress(program.program) },
-    note: showIn('id', () => lookTerms(program, periode)),
-  }
-}
-
-/** Without the columns that are empty for this officer. */
-function lookList(rows: readonly Row[], tahun: string): Section {
-  const keys = (Object.keys(COLUMNS) as (keyof Row)[]).filter((key) => rows.some((row) => row[key]))
-  return {
-    title: say('buku.tahun', { tahun }),
-    columns: keys.map((key) => say(COLUMNS[key])),
-    rows: rows.map((row) => keys.map((key) => row[key] ?? '')),
-    isWordy: true,
-  }
-}
-
 /** The regent's monthly lists exist only where a regency has a programme in a file. */
 async function readAcross(act: Act, deps: OfficeDeps): Promise<Link[]> {
   const links = listAcross(act, deps)
   const others = links.filter(({ href }) => href !== DAERAH_PAGE)
   return others.length < links.length && (await hasOwnLists(act)) ? links : others
-}
-
-function Footer({ acts, across }: Record<'acts' | 'across', readonly Link[]>): VNode {
-  return (
-    <>
-      {acts.length > 0 && (
-        <p class="row">
-          {acts.map(({ href, text }) => (
-            <a class="button quiet" href={href}>
-              {text}
-            </a>
-          ))}
-        </p>
-      )}
-      {across.length > 0 && (
-        <p class="links">
-          <span class="dim">{say('buku.semua_program')}</span>
-          <Links links={across} />
-        </p>
-      )}
-    </>
-  )
 }

@@ -56,7 +56,9 @@ const ujang = await createListed('Pak Ujang', 5)
 test('an official reads who gets a programme, how much, and how sure its source is', async () => {
   const list = await read('rina', '/petugas/program')
   assert.match(list, /Program Sembako \(BPNT\) Untuk keluarga: Rp200\.000 per bulan/)
-  assert.match(list, /Bantuan Sosial Tunai \(BST\) .* berakhir Desember 2021/)
+  assert.match(list, /1 program sudah berakhir .*Bantuan Sosial Tunai \(BST\) .* berakhir Desember 2021/)
+  assert.doesNotMatch(list, /Data Terpadu/, 'the register is no programme')
+  assert.match((await ask('rina', 'GET', '/petugas/program')).body, /program\/DTKS">Syarat masuk register/)
   const pkh = await read('rina', '/petugas/program/PKH')
   assert.match(
     pkh,

@@ -93,7 +93,7 @@ export async function readOverview(
     tahun,
     years: [...new Set([...years, tahun])].toSorted(),
     subtitle: local?.subtitle ?? (scheme.kode_kabkota && deps.wilayah.nama(scheme.kode_kabkota)),
-    links: [...(local?.links ?? []), ...listLinks(act, scheme, tahun)],
+    links: listLinks(act, scheme, tahun),
     local,
     tiles,
     periods,
