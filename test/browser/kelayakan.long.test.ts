@@ -133,6 +133,7 @@ test('Ratna tries another limit and another quota, the minister publishes, and t
   await playMonth(regency, { periode: '2027-01', benih: 'jagung muda', dasar: 'SK 1/2027', kuota: null })
   const agus = await at('agus')
   await agus.press('Program')
+  await agus.unfold('Lainnya')
   await agus.press('Daftar penerima bantuan')
   await agus.press('Ambil daftar penerima')
   await agus.type('Program', 'Program Sembako')

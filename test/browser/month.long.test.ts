@@ -68,6 +68,7 @@ test('The command line confirms the head and the minister, and the head confirms
 test('Ratna records the quota and commits the seed', async () => {
   const ratna = await office.at('Ratna')
   await ratna.press('Program')
+  await ratna.unfold('Lainnya')
   await ratna.press('Kuota program')
   await ratna.press('Catat kuota')
   await ratna.type('Program', 'Program Sembako')

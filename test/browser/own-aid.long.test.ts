@@ -370,7 +370,7 @@ test('the village replaces who has died, pays a quarter with one officer, and st
   await rina.tick('Yadi')
   await Promise.all([rina.page.waitForEvent('load'), rina.page.press('#tanggal_serah', 'Enter')])
   await rina.sees('Tahap 5 baru mulai Desember 2026', 'Buka tahap')
-  assert.equal(await rina.page.locator('main .lead .button').count(), 0)
+  assert.equal(await rina.page.locator('main .heading :is(.button:not(.quiet), .send)').count(), 0)
   await site.turnTo('2027-01-04')
   await (await open('Rina', '2026')).go(BLT)
   await rina.sees('Tahun 2026 selesai', '4 dari 5 tahap', 'Tersalur Rp4.800.000', 'Belum tersalur Rp0')

@@ -316,7 +316,7 @@ test("the regency's own aid has a closed round, findings and a round that waits;
   assert.match(await read('operator_desa', `/${cash}`), /✓ Tahap 1 .*Belum diambil 1 Rp300\.000/)
   assert.match(
     await read('operator_desa', '?tahun=2027'),
-    /BLT [^(]*\(2026\) Periksa temuan Rp[\d.]+ Rp300\.000/,
+    /Tahun 2026 .*?BLT [^R]* Rp[\d.]+ dari Rp[\d.]+ Rp300\.000 1 temuan .*?Periksa temuan/,
   )
   const [desa = ''] = await names('select kode_desa as nama from anggaran where kode_desa is not null')
   assert.equal(/Dana Desa|Perkades/.test(await read('operator_desa', `/${cash}`)), !isUrbanVillage(desa))

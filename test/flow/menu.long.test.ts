@@ -151,7 +151,7 @@ test('the addresses of removed pages lead to where their things are, for the sam
 test('every role has one list of programmes, and the address of the second leads to it', async () => {
   for (const peran of PERAN_PETUGAS) {
     const page = await read(peran, '/petugas/program')
-    assert.equal(page.match(/<table/g)?.length, 1, peran)
+    assert.equal(page.split('sudah berakhir')[0]?.match(/<table/g)?.length, 1, peran)
     assert.doesNotMatch(page, /Program (daerah|sendiri|lainnya)/i, peran)
   }
   for (const peran of ['operator_desa', 'camat', 'verifikator', 'kepala_opd'] as const)

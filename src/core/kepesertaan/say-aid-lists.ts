@@ -17,6 +17,12 @@ export function hasAidGaps(known: readonly AidKnowledge[], now: Date): boolean {
   return known.some(({ periode, desa, semua_desa }) => !periode || periode < oldest || desa < semua_desa)
 }
 
+/** What `hasAidGaps` has found, in a few words. */
+export function formatAidGapTag(known: readonly AidKnowledge[]): string {
+  const isMissing = known.some(({ periode, desa, semua_desa }) => !periode || desa < semua_desa)
+  return say(isMissing ? 'daftar_bantuan.kurang' : 'daftar_bantuan.lama')
+}
+
 /** "Dibandingkan dengan daftar PKH Oktober 2026. Daftar BPNT belum tercatat." */
 export function formatAidBasis(known: readonly AidKnowledge[]): string {
   const lists = known.flatMap(({ program, periode, desa, semua_desa }) => {

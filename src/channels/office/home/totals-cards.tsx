@@ -1,9 +1,10 @@
 import type { VNode } from 'preact'
 import { say, bahasaShown } from '../../../platform/lib/language.ts'
 import { OfficeCard } from '../../../platform/web/office/card.tsx'
+import { CaveatTag } from '../../../platform/web/office/caveat.tsx'
 import { ListRow, RowList } from '../../../platform/web/office/row.tsx'
 import { FigureTile, FigureTiles } from '../../../platform/web/office/tile.tsx'
-import { formatAidBasis, hasAidGaps } from '../../../core/kepesertaan/say-aid-lists.ts'
+import { formatAidBasis, formatAidGapTag, hasAidGaps } from '../../../core/kepesertaan/say-aid-lists.ts'
 import type { StoredCount, StoredTotals } from '../../../measures/bnba/stored-totals.ts'
 import { formatAngka } from '../../../platform/lib/words/format.ts'
 import type { PaidTile } from '../../../benefits/pembayaran/public.ts'
@@ -79,14 +80,7 @@ export function LeftBehind({ totals, dihitung, aid }: StoredTotals): VNode {
 export function TotalsBasis({ dihitung, aid }: Pick<StoredTotals, 'dihitung' | 'aid'>): VNode {
   const counted = say('beranda.dihitung', { kapan: formatMinute(dihitung) })
   if (!hasAidGaps(aid, dihitung)) return <span class="hint">{counted}</span>
-  return (
-    <details class="hint">
-      <summary>
-        <span class="tag warn">{say('beranda.belum_lengkap')}</span>
-      </summary>
-      <p>{`${formatAidBasis(aid)} ${counted}`}</p>
-    </details>
-  )
+  return <CaveatTag tag={formatAidGapTag(aid)} tone="warn">{`${formatAidBasis(aid)} ${counted}`}</CaveatTag>
 }
 
 export function sayUnknownTotal({ isUnrecorded, lacksAidLists }: Counted): string | null {

@@ -1,5 +1,6 @@
 import type { VNode } from 'preact'
 import { say } from '../../../platform/lib/language.ts'
+import { PageHeading } from '../../../platform/web/office/page-heading.tsx'
 import { Sections } from '../../../core/perkara/sections.tsx'
 import type { PartView } from './part.ts'
 import { ApprovalCard } from '../../../core/perkara/approval/approval-card.tsx'
@@ -20,14 +21,14 @@ export function PartPage({ name, view }: { name: string; view: PartView }): VNod
   } = view
   return (
     <>
-      <div class="row">
-        <h1>{title}</h1>
+      <PageHeading title={title}>
         {acts.map(({ href, text }, n) => (
           <a class={n === 0 ? 'button' : 'button quiet'} href={href}>
             {text}
           </a>
         ))}
-      </div>
+        {view.menus}
+      </PageHeading>
       {hint && <p class="dim">{hint}</p>}
       {body}
       {find !== undefined && (

@@ -22,6 +22,8 @@ export interface PartView {
   hint?: string | undefined
   /** The acts that need no row. */
   acts?: readonly MenuLink[]
+  /** They stand beside the acts. */
+  menus?: ComponentChildren
   /** What is not a table. It stands above them. */
   body?: ComponentChildren
   sections?: readonly Section[]

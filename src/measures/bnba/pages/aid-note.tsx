@@ -1,7 +1,7 @@
 import type { VNode } from 'preact'
 import { say } from '../../../platform/lib/language.ts'
 import { CaveatTag } from '../../../platform/web/office/caveat.tsx'
-import { hasAidGaps, isAidUnrecorded } from '../../../core/kepesertaan/say-aid-lists.ts'
+import { formatAidGapTag, hasAidGaps, isAidUnrecorded } from '../../../core/kepesertaan/say-aid-lists.ts'
 import { type AidBasis, formatAidNote } from '../aid-basis.ts'
 
 /** Which lists a number about aid rests on. It stands open only where there is none. */
@@ -10,10 +10,12 @@ export function AidNote(props: { basis: AidBasis; now: Date; isZero?: boolean })
   const text = formatAidNote(basis, now, isZero)
   if (!text) return null
   if (isAidUnrecorded(basis.known)) return <p class="note warn">{text}</p>
-  const gap = basis.known.some(({ desa, semua_desa }) => desa < semua_desa) ? 'kurang' : 'lama'
   const hasGaps = hasAidGaps(basis.known, now)
   return (
-    <CaveatTag tag={say(`daftar_bantuan.${hasGaps ? gap : 'menurut'}`)} tone={hasGaps ? 'warn' : undefined}>
+    <CaveatTag
+      tag={hasGaps ? formatAidGapTag(basis.known) : say('daftar_bantuan.menurut')}
+      tone={hasGaps ? 'warn' : undefined}
+    >
       {text}
     </CaveatTag>
   )
