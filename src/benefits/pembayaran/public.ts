@@ -16,6 +16,7 @@ export {
   sumSameDay,
 } from './local-payments.ts'
 export { lookPayments } from './look-payments.ts'
+export { CORRECT_OWED } from './owed/correct-owed.ts'
 export { findPassbook, type LedgerRow, MONTHS_SHOWN } from './passbook.ts'
 export { findAwaitingNik } from './payees/awaiting-nik.ts'
 export { findPayments, type Payment } from './payment-store.ts'

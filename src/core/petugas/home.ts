@@ -32,7 +32,9 @@ export interface FoundTask {
   hint: string
   /** Every typed word names it. A person's name can be like one word of a task, or like its beginning. */
   isSure?: boolean
+  /** It is a section of the handbook. */
+  isGuide?: boolean
 }
 
 /** The tasks of an officer's role that typed words can mean. */
-export type FindTasks = (act: Act, typed: string) => readonly FoundTask[]
+export type FindTasks = (act: Act, typed: string) => Promise<readonly FoundTask[]> | readonly FoundTask[]

@@ -102,11 +102,12 @@ export class CariDesa {
     return this.#findNamed(this.#wordsOf(typed)).some(({ wilayah }) => wilayah.kode === kode)
   }
 
-  /** Codes of the villages in a regency whose own name, or whose district's name, begins with the typed text. */
-  findWithin(kode_kabkota: string, typed: string): string[] {
+  /** Codes of the villages in a regency whose own name, or whose district's name, begins with the typed text, or is it. */
+  findWithin(kode_kabkota: string, typed: string, isWhole = false): string[] {
     const begins = foldPlace(typed)
     if (begins === '') return []
-    const isMeant = ({ nama }: Wilayah) => foldPlace(nama).startsWith(begins)
+    const isMeant = ({ nama }: Wilayah) =>
+      isWhole ? foldPlace(nama) === begins : foldPlace(nama).startsWith(begins)
     return this.#list.children(kode_kabkota).flatMap((kecamatan) => {
       const desa = this.#list.children(kecamatan.kode)
       return (isMeant(kecamatan) ? desa : desa.filter(isMeant)).map(({ kode }) => kode)

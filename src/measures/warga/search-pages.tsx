@@ -5,6 +5,10 @@ import { ErrorSummary } from '../../platform/web/components/error-summary/error-
 import { Input } from '../../platform/web/components/input/input.tsx'
 import { InsetText } from '../../platform/web/components/inset-text/inset-text.tsx'
 import { Select } from '../../platform/web/components/select/select.tsx'
+import { Marked } from '../../platform/web/in-language.tsx'
+import { EmptyState, OfficeCard } from '../../platform/web/office/card.tsx'
+import { PageHeading } from '../../platform/web/office/page-heading.tsx'
+import { ListRow, RowList } from '../../platform/web/office/row.tsx'
 import { Page, type PageContext } from '../../platform/web/page.tsx'
 import type { TableView } from '../../platform/web/table-view.ts'
 import type { FoundTask } from '../../core/petugas/home.ts'
@@ -49,13 +53,14 @@ export function CariPage(props: CariProps) {
   return (
     <Page context={context} judul={judul} kembali="/petugas" hasError={list.length > 0}>
       {list.length > 0 && <ErrorSummary title={say('pencarian.ada_galat')} list={list} />}
-      <h1 class="govuk-heading-l">{judul}</h1>
+      <PageHeading title={judul} />
       {tasks.length > 0 && <Tasks tasks={tasks} />}
       <Places {...props} />
-      {isTaskOnly && <h2 class="govuk-heading-m">{say('menu.cari')}</h2>}
-      {isTaskOnly && hasil && <p class="govuk-body">{say('pencarian.tanpa_hasil')}</p>}
-      {isTaskOnly && !hasil && <p class="govuk-body">{say('pencarian.belum_dicari')}</p>}
-      <CariForm {...props} />
+      <OfficeCard title={isTaskOnly && say('menu.cari')}>
+        {isTaskOnly && hasil && <p class="govuk-body">{say('pencarian.tanpa_hasil')}</p>}
+        {isTaskOnly && !hasil && <p class="govuk-body">{say('pencarian.belum_dicari')}</p>}
+        <CariForm {...props} />
+      </OfficeCard>
       {hasil && !isTaskOnly && <ResultSection {...props} hasil={hasil} />}
       {hasil && !isTaskOnly && props.mayEnter && <NotFound hasPaper={!props.context.service?.desa} />}
       {props.children}
@@ -67,27 +72,34 @@ export function CariPage(props: CariProps) {
 export function TasksPage({ context, tasks }: { context: PageContext; tasks: readonly FoundTask[] }) {
   return (
     <Page context={context} judul={say('pencarian.hasil_pencarian')} kembali="/petugas">
-      <h1 class="govuk-heading-l">{say('pencarian.hasil_pencarian')}</h1>
-      {tasks.length > 0 ? <Tasks tasks={tasks} /> : <p class="govuk-body">{say('pencarian.tanpa_tugas')}</p>}
+      <PageHeading title={say('pencarian.hasil_pencarian')} />
+      {tasks.length > 0 ? (
+        <Tasks tasks={tasks} />
+      ) : (
+        <OfficeCard>
+          <EmptyState icon="search" title={say('pencarian.belum_ditemukan')}>
+            {say('pencarian.tanpa_tugas')}
+          </EmptyState>
+        </OfficeCard>
+      )}
     </Page>
   )
 }
 
 function Tasks({ tasks }: { tasks: readonly FoundTask[] }) {
   return (
-    <section id="tugas">
-      <h2 class="govuk-heading-m">{say('label.tugas')}</h2>
-      <ul class="govuk-list">
-        {tasks.map(({ href, text, hint }) => (
-          <li>
-            <a class="govuk-link" href={href}>
-              {text}
-            </a>{' '}
-            <span class="hint">{hint}</span>
-          </li>
+    <OfficeCard title={say('label.tugas')} id="tugas">
+      <RowList>
+        {tasks.map(({ href, text, hint, isGuide }) => (
+          <ListRow
+            href={href}
+            icon={isGuide ? 'circle-question-mark' : 'pencil'}
+            title={<Marked text={text} />}
+            hint={hint}
+          />
         ))}
-      </ul>
-    </section>
+      </RowList>
+    </OfficeCard>
   )
 }
 
@@ -149,21 +161,27 @@ function CariForm({ isian, kabkota, galat = {} }: CariProps) {
 }
 
 function Places({ places = [], namaDesa }: CariProps) {
-  return places.map((kode) => (
-    <p class="govuk-body">
-      <a class="govuk-link" href={`/petugas/tugas?jenis=usulan&wilayah=${kode}`}>
-        {say('pencarian.usulan_dari', { desa: namaDesa(kode) })}
-      </a>
-    </p>
-  ))
+  if (places.length === 0) return null
+  return (
+    <OfficeCard>
+      <RowList>
+        {places.map((kode) => (
+          <ListRow
+            href={`/petugas/tugas?jenis=usulan&wilayah=${kode}`}
+            icon="map-pin"
+            title={say('pencarian.usulan_dari', { desa: namaDesa(kode) })}
+          />
+        ))}
+      </RowList>
+    </OfficeCard>
+  )
 }
 
 function ResultSection({ hasil, isian }: CariProps & { hasil: Results }) {
   const { rows, view, isTooMany } = hasil
   if (rows.length === 0)
     return (
-      <section id="hasil">
-        <h2 class="govuk-heading-m">{say('pencarian.belum_ditemukan')}</h2>
+      <OfficeCard title={say('pencarian.belum_ditemukan')} id="hasil">
         <p class="govuk-body">{say('pencarian.coba_lain')}</p>
         <ul class="govuk-list govuk-list--bullet">
           <li>{say('pencarian.coba_satu_kata')}</li>
@@ -172,7 +190,7 @@ function ResultSection({ hasil, isian }: CariProps & { hasil: Results }) {
           <li>{say('pencarian.coba_tanpa_desa')}</li>
         </ul>
         <p class="govuk-body">{say('pencarian.tetap_berhak')}</p>
-      </section>
+      </OfficeCard>
     )
   return (
     <section id="hasil">

@@ -115,6 +115,10 @@ function Code({ text }: { text: string }) {
   return <code>{text}</code>
 }
 
+export function hrefOfSection(guide: string, heading: string): string {
+  return `${PANDUAN}/${guide}#${SECTION}${slugOf(heading)}`
+}
+
 /** A heading as Markdown links name it. */
 function slugOf(heading: string): string {
   return heading

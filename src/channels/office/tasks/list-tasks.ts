@@ -4,6 +4,9 @@ import { findWords, say } from '../../../platform/lib/language.ts'
 import { type AnyAct, type OfficeAct, takersOf } from '../../../core/perkara/act.ts'
 import type { FoundTask } from '../../../core/petugas/home.ts'
 import { DECIDERS } from '../../../intake/usulan/public.ts'
+import { listOpenKejadian } from '../../../intake/kejadian/details.ts'
+import { CORRECT_OWED } from '../../../benefits/pembayaran/public.ts'
+import { isVillageRegister } from '../../../platform/db/installation/pihak.ts'
 import { PERAN_CARI } from '../../../core/petugas/petugas.ts'
 import { type MenuLink, listPages } from '../../../core/perkara/office/pages.ts'
 import { findGuide } from '../frame/guides.ts'
@@ -76,8 +79,18 @@ export function listTasks(act: Act, deps: OfficeDeps, only?: readonly string[]):
     ...officeTasks(act, deps, all, isListed),
     ...caseTasks(act, deps, isListed),
     ...ministryTasks(act),
+    ...owedTasks(act),
     ...ownTasks(act),
   ]
+}
+
+/** The open events by their names, for an officer who has one of these tasks about events. */
+export async function listEventTasks(act: Act, tasks: readonly Task[]): Promise<Task[]> {
+  const page =
+    tasks.find(({ href }) => href === '/petugas/pendataan') ?? tasks.find(({ key }) => key === 'kejadian')
+  if (!page) return []
+  const events = await listOpenKejadian(act)
+  return events.map(({ nama }) => ({ ...page, text: nama, hint: say('jenis.kejadian') }))
 }
 
 function keyOf(href: string): string {
@@ -139,6 +152,12 @@ function ministryTasks({ actor, luar }: Act): Task[] {
   return [
     { key: 'usulan_kementerian', href, text: say('siapa.kementerian'), hint: say('kotak_tugas'), about: '' },
   ]
+}
+
+/** It is a form of the act that answers findings, and has a title of its own. */
+function owedTasks(act: Act): Task[] {
+  const task = { key: 'ralat_hak', text: say('ralat_hak.tautan'), about: say('noun.pembayaran') }
+  return CORRECT_OWED.includes(act.actor.peran) && !isVillageRegister(act) ? onPerson(act, task) : []
 }
 
 /** What stands in the header or on the home page, and belongs to no feature. */

@@ -17,6 +17,8 @@ export type SearchErrors = Partial<Record<keyof CariIsian, OfficeKey>>
  * Up to this many villages are searched by village keys. A session with more villages uses the keys of the regency.
  */
 const MAX_VILLAGES = 40
+const PLACE_WORDS = 3
+const BEFORE_PLACE = /^(di|dari|warga|desa|ds|kelurahan|kel|kecamatan|kec)\.?$/i
 const YEAR = /^(1[89]|20)\d\d$/
 const DATE = /^(\d{1,2})[\s./-](\d{1,2})[\s./-]((?:1[89]|20)\d\d)$/
 
@@ -26,7 +28,7 @@ export interface CariDaerah {
   /** The villages of a regency that this session may see; empty when it may see all of them. */
   ownOf(kode_kabkota: string): readonly string[]
   /** The villages of a regency that match a typed place. */
-  findWithin(kode_kabkota: string, typed: string): readonly string[]
+  findWithin(kode_kabkota: string, typed: string, isWhole?: boolean): readonly string[]
 }
 
 /** Validates the search form. Returns the search, or the key of an error message for each wrong field. */
@@ -42,7 +44,18 @@ export function readCari(isian: CariIsian, daerah: CariDaerah): CariInput | { ga
     ...(tempat && 'galat' in tempat && { tempat: tempat.galat }),
   }
   if (Object.keys(galat).length > 0 || !tempat || 'galat' in tempat || lahir === undefined) return { galat }
-  return { kode_kabkota: wilayah.kode, desa: tempat.desa, nama: isian.nama, lahir }
+  const input = { kode_kabkota: wilayah.kode, desa: tempat.desa, nama: isian.nama, lahir }
+  return { ...input, ...(isian.tempat.trim() === '' && splitPlace(isian.nama, wilayah.kode, daerah)) }
+}
+
+/** Reads the last words of "Sariyem, desa Pondok Rajeg" as a place, if one has exactly that name. */
+function splitPlace(typed: string, kode_kabkota: string, daerah: CariDaerah): Pick<CariInput, 'inPlace'> {
+  const words = typed.split(/[\s,]+/).filter((word) => word !== '' && !BEFORE_PLACE.test(word))
+  for (let at = Math.max(1, words.length - PLACE_WORDS); at < words.length; at++) {
+    const place = readPlace(words.slice(at).join(' '), kode_kabkota, daerah, true)
+    if ('desa' in place) return { inPlace: { nama: words.slice(0, at).join(' '), desa: place.desa } }
+  }
+  return {}
 }
 
 /** The villages to search; empty for the whole regency. */
@@ -50,10 +63,13 @@ function readPlace(
   typed: string,
   kode_kabkota: string,
   { ownOf, findWithin }: CariDaerah,
+  isWhole = false,
 ): { desa: readonly string[] } | { galat: OfficeKey } {
   const own = ownOf(kode_kabkota)
   if (typed === '') return { desa: own.length <= MAX_VILLAGES ? own : [] }
-  const meant = findWithin(kode_kabkota, typed).filter((kode) => own.length === 0 || own.includes(kode))
+  const meant = findWithin(kode_kabkota, typed, isWhole).filter(
+    (kode) => own.length === 0 || own.includes(kode),
+  )
   if (meant.length === 0) return { galat: 'pencarian.galat_tempat' }
   if (meant.length > MAX_VILLAGES) return { galat: 'pencarian.galat_tempat_banyak' }
   return { desa: meant }

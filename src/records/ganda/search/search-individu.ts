@@ -21,6 +21,8 @@ export interface CariInput {
   nama: string
   /** YYYY-MM-DD, or only a year; null when it is not known. */
   lahir: string | null
+  /** Another reading of a name that ends like a place. Both are searched: Rahayu is a village and a name. */
+  inPlace?: Pick<CariInput, 'nama' | 'desa'>
 }
 
 /** A person as the search result shows them. */
@@ -49,12 +51,22 @@ const PURPOSE: Keperluan = 'cari'
  * for a regency out of scope.
  */
 export async function cariIndividu(act: Act, padan: OpenModel, input: CariInput): Promise<SearchResult> {
+  const typed = await findAlike(act, padan, input)
+  const placed = input.inPlace ? await findAlike(act, padan, { ...input, ...input.inPlace }) : typed
+  const ranked = [...typed.temuan, ...placed.temuan].toSorted((a, b) => b.bobot - a.bobot)
+  const temuan = [...Map.groupBy(ranked, (one) => one.individu_id).values()]
+    .flatMap((same) => same.slice(0, 1))
+    .slice(0, MAX_FOUND)
+  await recordShown(act, temuan, PURPOSE)
+  return { temuan, isTooMany: typed.isTooMany && placed.isTooMany }
+}
+
+async function findAlike(act: Act, padan: OpenModel, input: CariInput): Promise<SearchResult> {
   const { calon, isTooMany } = await findCandidates(act, input)
   const { tokens } = normalizeNama(input.nama)
   const resembles = createResemblanceTest(tokens.flatMap(listMeant), tokens.join(''))
   const alike = calon.filter((one) => resembles(one.nama_lengkap) || isBornOn(one, input.lahir))
   const temuan = rankFound(padan, await followAkar(act, alike), input).slice(0, MAX_FOUND)
-  await recordShown(act, temuan, PURPOSE)
   return { temuan, isTooMany }
 }
 
