@@ -29,10 +29,11 @@ export const TWICE_WORK: Work = defineWork('penerima_ganda', {
 
 async function findAlike(act: Act): Promise<WorkItem[]> {
   const rows = await findDecreed(act)
-  const pairs = new Map([...rows, ...(await findDoubted(act))].map((one) => [one.pasangan_id, one.sejak]))
-  return [...pairs].map(([pasangan_id, sejak]) => ({
+  const pairs = new Map([...rows, ...(await findDoubted(act))].map((one) => [one.pasangan_id, one]))
+  return [...pairs.values()].map(({ pasangan_id, sejak, individu_id }) => ({
     due: dueAfter(sejak, DAYS_TO_SETTLE),
     since: sejak,
+    individu_id,
     href: `/petugas/telaah/${pasangan_id}`,
   }))
 }

@@ -234,7 +234,7 @@ test('the inbox tells the verifier to bring an interpreter, and names nobody who
   const open = await createAsker('Bu Terbuka', ['isyarat'])
   const hidden = await createAsker('Bu Tertutup', ['isyarat'], 'khusus')
   const check = async (who: OfficerName): Promise<void> => {
-    const rows = (await read(who, '/petugas/tugas')).split('<tr')
+    const rows = (await read(who, '/petugas/tugas')).split('<li>')
     const rowOf = (id: string): string => rows.find((row) => row.includes(id)) ?? assert.fail('no row')
     assert.doesNotMatch(rowOf(hidden.perkara_id), /Tertutup|isyarat/)
     assert.match(rowOf(open.perkara_id), /Bu Terbuka.*Pakai juru bahasa isyarat/s)

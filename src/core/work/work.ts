@@ -8,7 +8,7 @@ import type { WorkCost } from './cost.ts'
 export interface WorkItem {
   /** It is late from this moment on. Null only in work that is `undated`. */
   due: Date | null
-  /** When it came in, for an item that nothing else tells from the next. */
+  /** When it came in, for an item that little else tells from the next. */
   since?: Date
   /** How many things it stands for, if more than one. */
   jumlah?: number
@@ -23,6 +23,10 @@ export interface WorkItem {
   keluarga_id?: string | null
   /** The case that it belongs to, whose form may have told of a need. */
   perkara_id?: string | null
+  /** What it is, where its source has several kinds: the act that waits for approval. */
+  title?: string
+  /** Its source's `describe` knows it by this. */
+  key?: string | undefined
   /** What it is about, if about no person: the name of a file or a round. */
   subject?: string | null
   kode_desa?: string | null
@@ -70,6 +74,11 @@ export interface Work {
   waiting(act: Act, reader: Reader): RawBuilder<WorkItem> | Promise<readonly WorkItem[]>
   /** The same items without `jumlah`, where that is dear to count. The menu and a supervisor show none. */
   uncounted?: Work['waiting']
+  /** What is too dear to read for all items, for those on a page of the inbox. By their `key`. */
+  describe?(
+    act: Act,
+    keys: readonly string[],
+  ): Promise<ReadonlyMap<string, Pick<WorkItem, 'subject' | 'href'>>>
 }
 
 export type Reader = 'owner' | 'supervisor'

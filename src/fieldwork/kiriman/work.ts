@@ -31,7 +31,10 @@ export const heldWork: Work = defineWork('kiriman', {
   owners: SETTLERS,
   whenLate: ['kepala_opd'],
   href: INBOX,
-  waiting: (act, reader) => sql`select k.tenggat as due, k.kode_wilayah as kode_desa from kiriman k
+  waiting: (
+    act,
+    reader,
+  ) => sql`select k.tenggat as due, k.waktu as since, k.kode_wilayah as kode_desa from kiriman k
     where k.tenggat is not null and ${supervisedSql(act)} and ${reader === 'owner' ? maySettleSql(act) : sql`true`}`,
 })
 

@@ -65,6 +65,17 @@ export async function lookPertolongan(act: Act, find: string): Promise<Look> {
   return { sections, hasMore: open.length > ONE_SCREEN }
 }
 
+/** What these requests are about, and where each is answered. Their words stay on that page, which records who reads them. */
+export async function describeMessages(
+  act: Act,
+  ids: readonly string[],
+): Promise<Map<string, { subject: string; href: string }>> {
+  const requests = await listPertolongan(act, sql`pertolongan_id = any (${ids}::uuid[])`)
+  return new Map(
+    requests.map((one) => [one.pertolongan_id, { subject: titleOf(one), href: hrefOfAnswer(one) }]),
+  )
+}
+
 function linkToReading(jumlah: number): Section[] {
   const next = { href: READING_PAGE, text: say('tugas.bacaan') }
   return jumlah === 0 ? [] : [{ title: say('pertolongan.bacaan.jumlah', { jumlah }), rows: [], next }]
@@ -84,7 +95,7 @@ function isSuspected({ pesan }: Content): boolean {
 }
 
 function describeRow(request: Pertolongan, now: Date): Cell[] {
-  const { pertolongan_id, content } = request
+  const { content } = request
   const [worst] = dangersOf(content)
   const gravest = content.pesan.findLast(({ bahaya, kata }) =>
     worst ? bahaya?.includes(worst) : hintsAtViolenceOrDespair(kata),
@@ -95,18 +106,22 @@ function describeRow(request: Pertolongan, now: Date): Cell[] {
   const failed = findUndelivered(content)
   const reply = failed ?? content.replies?.at(-1)
   const isAnswered = reply && (failed || content.pesan.every(({ waktu }) => waktu <= reply.waktu))
-  const isWritten =
-    endsInWriting(content) && content.pesan.at(-1)?.awaits !== 'nothing' && findSender(content) !== null
   return [
     {
       text: titleOf(request),
       ...(worst && worst !== 'silence' && { tag: say('pertolongan.segera'), tone: 'bad' }),
-      href: hrefOf(isWritten ? 'replyPertolongan' : 'answerPertolongan', pertolongan_id),
+      href: hrefOfAnswer(request),
     },
     isAnswered ? describeReply(text, reply) : text,
     describeDue(request, now),
     say(`pertolongan.kanal.${findNewest(content, 'kanal') ?? 'web'}`),
   ]
+}
+
+function hrefOfAnswer({ pertolongan_id, content }: Pertolongan): string {
+  const isWritten =
+    endsInWriting(content) && content.pesan.at(-1)?.awaits !== 'nothing' && findSender(content) !== null
+  return hrefOf(isWritten ? 'replyPertolongan' : 'answerPertolongan', pertolongan_id)
 }
 
 function summarize({ kata, rekaman }: Pesan): string {

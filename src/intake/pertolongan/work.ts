@@ -1,6 +1,7 @@
 import { sql } from 'kysely'
 import { type Work, defineWork } from '../../core/work/work.ts'
 import { ANSWERERS } from './acts.ts'
+import { describeMessages } from './look-pertolongan.ts'
 import { READING_PAGE } from './pertolongan.ts'
 
 /** The head reads it from the start, and the ministry once it is a day late. */
@@ -11,7 +12,9 @@ export const dangerWork: Work = defineWork('bahaya', {
   href: '/petugas/pertolongan',
   isUrgent: true,
   waiting: () =>
-    sql`select tenggat as due, created_at as since from pertolongan where selesai is null and mendesak`,
+    sql`select tenggat as due, created_at as since, pertolongan_id as key
+      from pertolongan where selesai is null and mendesak`,
+  describe: describeMessages,
 })
 
 export const messagesWork: Work = defineWork('pesan', {
@@ -20,8 +23,10 @@ export const messagesWork: Work = defineWork('pesan', {
   whenLate: ['kepala_opd'],
   href: '/petugas/pertolongan',
   waiting: () =>
-    sql`select tenggat as due, created_at as since, case when not ditebak then kode_wilayah end as kode_desa
+    sql`select tenggat as due, created_at as since, pertolongan_id as key,
+        case when not ditebak then kode_wilayah end as kode_desa
       from pertolongan where selesai is null and not mendesak and not bacaan`,
+  describe: describeMessages,
 })
 
 /** The program has answered these, but only a person finds a danger that is implied. */

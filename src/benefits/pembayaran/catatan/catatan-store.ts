@@ -177,9 +177,8 @@ export async function insertPutusan(
   await insertGuarded(act, 'catatan_putusan', rows)
 }
 
-/** For the head: the names of the imported files among these notes, by their bundle. */
-export async function findFileNames(act: Act, notes: readonly Catatan[]): Promise<Map<string, string>> {
-  const ids = notes.flatMap(({ jenis, bundel_id }) => (jenis === 'impor' ? bundel_id : []))
+/** For the head: the names of the imported files among these bundles. */
+export async function findFileNames(act: Act, ids: readonly string[]): Promise<Map<string, string>> {
   if (ids.length === 0 || act.actor.peran !== 'kepala_opd') return new Map()
   const homes = [...act.actor.kabkota.split(','), NASIONAL]
   const rows = await withScope(act, SCOPE.notedFiles(homes.join()), () => findImportNames(act, ids, homes))

@@ -1,11 +1,12 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
+import { inRegency } from '../../../platform/db/citus.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { formatPeriode } from '../../../core/periode/calendar.ts'
 import { supervisorOf } from '../../../core/perkara/approval/approval-work.ts'
 import { findOfficerNames } from '../../../core/petugas/officer-names.ts'
 import { defineWork, type Work, type WorkItem, dueAfter } from '../../../core/work/work.ts'
-import { type Catatan, findSampled, findUnrepaired } from './catatan-store.ts'
+import { type Catatan, findFileNames, findSampled, findUnrepaired } from './catatan-store.ts'
 import { DIFFERENCE_DAYS, findOpenBundles, type OpenBundle } from './open-bundles.ts'
 import { findNameablePeople } from '../../../core/penduduk/find-notes.ts'
 
@@ -18,6 +19,7 @@ export const CATATAN_WORK: readonly Work[] = ['kepala_opd', 'verifikator'].map((
     owners: [peran],
     whenLate: [supervisorOf(peran)],
     href: PAGE,
+    describe: describeFiles,
     async waiting(act, reader) {
       const theirs = sql`c.peran_pencatat ${peran === 'kepala_opd' ? sql`<>` : sql`=`} 'kepala_opd'`
       const open = await findOpenBundles(act, reader === 'owner' ? undefined : theirs)
@@ -83,9 +85,32 @@ async function listTasks(act: Act, bundles: readonly Omit<OpenBundle, 'batch'>[]
   )
   return bundles.map(({ bundel_id, notes, due }) => {
     const subject = formatFile(notes)
-    const about = subject ? { subject } : (people.get(bundel_id) ?? { since: notes[0]?.waktu ?? act.now })
-    return { due, href: `${PAGE}?cari=${bundel_id}`, ...about }
+    const about = subject ? { subject, key: notes[0]?.catatan_id } : people.get(bundel_id)
+    return { due, since: notes[0]?.waktu ?? act.now, href: `${PAGE}?cari=${bundel_id}`, ...about }
   })
+}
+
+/** Where the notes of a file come from, by the first of them: the source of its deciles, and its name. */
+async function describeFiles(act: Act, ids: readonly string[]): Promise<Map<string, { subject: string }>> {
+  const { rows } = await sql<Pick<Catatan, 'catatan_id' | 'bundel_id'> & { sumber: string | null }>`
+    select c.catatan_id, c.bundel_id, (select min(u.sumber_desil) from ubahan u
+      where u.catatan_id = c.catatan_id and u.kode_kabkota = c.kode_kabkota and ${inRegency(act.tx, 'u')}) as sumber
+    from catatan_bantuan c where c.catatan_id = any (${ids}::uuid[]) and ${inRegency(act.tx, 'c')}`.execute(
+    act.tx,
+  )
+  const files = await findFileNames(
+    act,
+    rows.map(({ bundel_id }) => bundel_id),
+  )
+  const named = rows.map(({ catatan_id, bundel_id, sumber }) => {
+    const nama = files.get(bundel_id)
+    const parts = [
+      sumber && say('ubahan.desil_dari', { sumber }),
+      nama && say('ubahan.nama_berkas', { nama }),
+    ]
+    return [catatan_id, { subject: parts.filter(Boolean).join(' · ') }] as const
+  })
+  return new Map(named.filter(([, { subject }]) => subject !== ''))
 }
 
 /** Null for the notes of one family. */

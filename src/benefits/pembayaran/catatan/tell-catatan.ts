@@ -36,7 +36,10 @@ export async function describeBundles(act: Act, notes: readonly Catatan[]): Prom
   const said = Map.groupBy(await countSaid(act, notes), ({ catatan_id }) => catatan_id)
   const differences = await describeDifferences(act, notes)
   const identities = await describeIdentities(act, notes)
-  const files = await findFileNames(act, notes)
+  const files = await findFileNames(
+    act,
+    notes.flatMap(({ jenis, bundel_id }) => (jenis === 'impor' ? bundel_id : [])),
+  )
   const nameOf = await findNames(
     act,
     notes.flatMap(({ individu_id, jenis, catatan_id }) =>

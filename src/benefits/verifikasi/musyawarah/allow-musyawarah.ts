@@ -36,6 +36,8 @@ export const recordIzinMusyawarah = defineRecordedAct('musyawarah', 'recordIzinM
   async check(act, { musyawarah_id }) {
     await getMusyawarah(act, musyawarah_id)
   },
+  barsSecond: async (act, { musyawarah_id }) =>
+    (await getMusyawarah(act, String(musyawarah_id))).petugas_id === act.actor.petugas_id,
   run: allow,
 })
 

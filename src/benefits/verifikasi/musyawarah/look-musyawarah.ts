@@ -160,7 +160,10 @@ async function listUnallowed(act: Act): Promise<WorkItem[]> {
     select m.tanggal, ${VILLAGE_NAME} as desa from musyawarah m ${joinVillage(sql`m.kode_desa`)}
     left join musyawarah_izin i on i.musyawarah_id = m.musyawarah_id and i.kode_kabkota = m.kode_kabkota
     where not m.kuorum_inklusi and m.dasar <> 'sptjm' and i.keterangan is null`.execute(act.tx)
-  return rows.map(({ tanggal, desa }) => ({ due: dueAfter(tanggal, 7), subject: desa }))
+  return rows.map(({ tanggal, desa }) => ({
+    due: dueAfter(tanggal, 7),
+    subject: `${desa}, ${formatTanggal(tanggal)}`,
+  }))
 }
 
 export const quorumWork: Work = defineWork('kuorum', {

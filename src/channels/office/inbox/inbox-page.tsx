@@ -1,19 +1,21 @@
 import type { VNode } from 'preact'
-import { langOf, say } from '../../../platform/lib/language.ts'
-import { Marked } from '../../../platform/web/in-language.tsx'
+import { say } from '../../../platform/lib/language.ts'
+import { MenuButton } from '../../../platform/web/office/menu-button.tsx'
+import { PageHeading } from '../../../platform/web/office/page-heading.tsx'
+import { ListRow, RowList } from '../../../platform/web/office/row.tsx'
 import type { MenuLink } from '../../../core/perkara/office/pages.ts'
-import { INBOX } from '../../../core/perkara/queue/queue-address.ts'
 import { PAGE } from '../../../core/perkara/queue/queue-store.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import { listByKind, type Task } from '../../../administration/tugas/inbox.ts'
 import type { Matter } from '../../../administration/tugas/matters.ts'
 import { inboxHref, type InboxQuery } from '../../../administration/tugas/pages/inbox-address.ts'
-import { Load, Opportunities, TaskDue } from '../../../administration/tugas/pages/work-cards.tsx'
-import { Doubts, Note, Saved } from '../queue/bundle-parts.tsx'
-import { Acts, Chips } from '../queue/queue-page.tsx'
-import type { InboxRow, Reason } from './read-rows.ts'
+import { Load, Opportunities } from '../../../administration/tugas/pages/work-cards.tsx'
+import { Saved } from '../queue/bundle-parts.tsx'
+import { Chips, NothingWaits, PlaceMenu } from '../queue/queue-page.tsx'
+import type { InboxRow } from './read-rows.ts'
 import type { RoleWork } from './other-roles.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
+import { listRowParts } from './row-parts.tsx'
 import { OtherRoleWork } from './role-work.tsx'
 
 interface Props {
@@ -35,41 +37,48 @@ interface Props {
   now: Date
 }
 
-/** The work first, and beside or below it what can wait. */
+/** The work first, and below it what can wait. */
 export function InboxPage(props: Props): VNode {
   const { query, tasks, rows, roles, now } = props
-  const first = props.page === 1 && rows[0]?.reasons[0]
+  const first = props.page === 1 && rows[0]
   const jumlah = tasks.length + sumBy(roles, (one) => one.tasks.length)
-  return (
+  const lead = (
     <>
-      <div class="row">
-        <h1>{say(query.lewat ? 'kotak_tugas.terlambat' : 'kotak_tugas.jumlah', { jumlah })}</h1>
-        <Load tasks={tasks} query={query} now={now} />
-        <Saved perkara_id={props.saved} />
+      <Load tasks={tasks} query={query} now={now} /> <Saved perkara_id={props.saved} />
+    </>
+  )
+  return (
+    <div class="inbox">
+      <PageHeading
+        title={say(query.lewat ? 'kotak_tugas.terlambat' : 'kotak_tugas.jumlah', { jumlah })}
+        lead={lead}
+      >
+        <Villages {...props} />
+        <MenuButton title={say('kotak_tugas.per_jenis')} links={props.queues} />
+        <MenuButton title={say('baru')} icon="plus" links={props.begin} />
         {first && (
-          <a class="button last" href={first.href}>
+          <a class="button" href={first.href}>
             {say('mulai_mendesak')}
           </a>
         )}
-      </div>
-      <div class="two">
-        <div class="inbox">
-          <Kinds {...props} />
-          {rows.length > 0 && <Rows rows={rows} now={now} />}
-          {jumlah === 0 && <p>{say('antrean_kosong')}</p>}
-          <Pages {...props} />
-          {roles.map((one) => (
-            <OtherRoleWork {...one} now={now} />
-          ))}
+      </PageHeading>
+      <Kinds {...props} />
+      {rows.length > 0 && (
+        <div class="card queue matters">
+          <RowList>
+            {rows.map((row) => (
+              <ListRow href={row.href} {...listRowParts(row, now)} />
+            ))}
+          </RowList>
         </div>
-        <div>
-          <Opportunities matters={props.matters} wilayah={props.wilayah} />
-          <Villages {...props} />
-          <Acts title={say('kotak_tugas.per_jenis')} acts={props.queues} />
-          <Acts title={say('baru')} acts={props.begin} />
-        </div>
-      </div>
-    </>
+      )}
+      {jumlah === 0 && <NothingWaits title={say('antrean_kosong')} />}
+      <Pages {...props} />
+      {roles.map((one) => (
+        <OtherRoleWork {...one} now={now} />
+      ))}
+      <Opportunities matters={props.matters} wilayah={props.wilayah} />
+    </div>
   )
 }
 
@@ -83,73 +92,23 @@ function Kinds({ here, query: { golongan, lewat, desa } }: Props): VNode | null 
   return <Chips label={say('saringan')} chips={chips} />
 }
 
-function Rows({ rows, now }: Pick<Props, 'rows' | 'now'>): VNode {
-  return (
-    <div class="slide queue" tabIndex={0} role="region" aria-label={say('daftar')}>
-      <table class="stack">
-        <thead>
-          <tr>
-            <th scope="col">{say('kotak_tugas.siapa')}</th>
-            <th scope="col">{say('kotak_tugas.apa')}</th>
-            <th scope="col" class="n">
-              {say('kolom.tenggat')}
-            </th>
-          </tr>
-        </thead>
-        <tbody>
-          {rows.map(({ task, title, href, notes, reasons, instructions }) => (
-            <tr>
-              <td>
-                <a href={href}>
-                  <Marked text={title} />
-                </a>
-                <Note text={notes.join(' · ')} />
-              </td>
-              <td>
-                {reasons.map((reason) => (
-                  <ReasonLine {...reason} isLink={reasons.length > 1} />
-                ))}
-                {instructions.map((text) => (
-                  <span class="tag info" lang={langOf(text)}>
-                    {text}
-                  </span>
-                ))}
-              </td>
-              <td class="n">
-                <TaskDue matters={task} now={now} />
-              </td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
-    </div>
-  )
-}
-
-function ReasonLine({ text, href, names, doubts, isLink }: Reason & { isLink: boolean }): VNode {
-  const [nama] = names
-  return (
-    <div>
-      {isLink ? <a href={href}>{text}</a> : text}
-      <Note
-        text={
-          nama && names.length > 2 ? say('dan_lain', { nama, jumlah: names.length - 1 }) : names.join(', ')
-        }
-      />
-      <Doubts doubts={doubts} />
-    </div>
-  )
-}
-
 function Pages({ tasks, page, query }: Props): VNode | null {
   const last = Math.ceil(tasks.length / PAGE)
   if (last < 2) return null
   const hrefOf = (other: number): string => inboxHref({ ...query, halaman: String(other) })
   return (
     <p class="row">
-      {page > 1 && <a href={hrefOf(page - 1)}>{say('kotak_tugas.sebelumnya')}</a>}
+      {page > 1 && (
+        <a class="button quiet" href={hrefOf(page - 1)}>
+          {say('kotak_tugas.sebelumnya')}
+        </a>
+      )}
       <span class="dim">{say('label.bagian_dari', { jumlah: page, semua: last })}</span>
-      {page < last && <a href={hrefOf(page + 1)}>{say('halaman_berikutnya')}</a>}
+      {page < last && (
+        <a class="button quiet" href={hrefOf(page + 1)}>
+          {say('halaman_berikutnya')}
+        </a>
+      )}
     </p>
   )
 }
@@ -157,22 +116,8 @@ function Pages({ tasks, page, query }: Props): VNode | null {
 /** For an officer who is about to go to one village. */
 function Villages({ villages, wilayah, query: { desa } }: Props): VNode | null {
   if (villages.length < 2 && !desa) return null
-  return (
-    <form class="row filters" action={INBOX}>
-      <select name="desa" aria-label={say('kolom.desa')}>
-        <option value="">{say('semua_wilayah')}</option>
-        {villages
-          .filter((kode) => wilayah.find(kode))
-          .map((kode) => {
-            const text = wilayah.path(kode).slice(-2).join(', ')
-            return (
-              <option value={kode} selected={kode === desa} lang={langOf(text)}>
-                {text}
-              </option>
-            )
-          })}
-      </select>
-      <button class="plain">{say('tampilkan')}</button>
-    </form>
-  )
+  const places = villages
+    .filter((kode) => wilayah.find(kode))
+    .map((value) => ({ value, text: wilayah.path(value).slice(-2).join(', ') }))
+  return <PlaceMenu name="desa" label={say('kolom.desa')} places={places} chosen={desa} />
 }

@@ -18,6 +18,7 @@ import {
   type OfficerName,
 } from '../../../../test/support/regency.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
+import { familyHref } from '../../../core/penduduk/keluarga/family-href.ts'
 import { recordNeeds } from '../../../core/penduduk/akomodasi/akomodasi-store.ts'
 import { tellKematian } from '../../../records/padan/kematian/settle-kematian.ts'
 import { countProgress } from '../../../administration/kemajuan/count-progress.ts'
@@ -71,26 +72,34 @@ test('danger stands first, above work that is late', async () => {
   assert.match(second, /lewat \d+ hari/)
 })
 
+test('messages of one minute are told apart, and each row opens its own without quoting it', async () => {
+  const links = (await rowsOf('budi', '/petugas/tugas?golongan=jawab')).flatMap(linksOf)
+  assert.equal(new Set(links.map(({ text }) => text)).size, 26)
+  for (const { text } of links) assert.match(text, /^Jawab pesan warga (?!.*Pertanyaan \d)/)
+  const pages = await Promise.all(links.slice(0, 2).map(({ href }) => read('budi', href)))
+  assert.equal(new Set(pages.flatMap((page) => /Pertanyaan \d+/.exec(page) ?? [])).size, 2)
+})
+
 test('the head is given danger, and no ordinary message that is not late', async () => {
   const rows = (await rowsOf('hendra')).join()
   assert.match(rows, /Hubungi warga dalam bahaya/)
   assert.doesNotMatch(rows, /Jawab pesan warga/)
 })
 
-test('a family is one row with all its matters, which its page lists too', async () => {
+test('a family is one task, each of its matters has one link, and its page lists them too', async () => {
   const [row = '', ...others] = (await rowsOf('budi')).filter((one) => /Slamet|Sumi|Dewi|Bayu/.test(one))
   assert.deepEqual(others, [])
-  assert.match(textOf(row, ' '), /^Keluarga Slamet Pondok Rajeg · 4 orang /)
-  assert.match(textOf(row, ' '), /Verifikasi usulan Slamet dan 3 lainnya/)
+  assert.match(textOf(row, ' '), /Verifikasi usulan Keluarga Slamet · (Pondok Rajeg · )?4 orang /)
   assert.match(textOf(row, ' '), /Pastikan laporan kematian Bayu/)
-  const page = textOf(await read('budi', linksOf(row)[0]?.href ?? ''), ' ')
+  assert.equal(linksOf(row).length, 2)
+  const page = textOf(await read('budi', familyHref(dead.individu_id, 'diperiksa')), ' ')
   assert.match(page, /Tugas Anda untuk keluarga ini .* Pastikan laporan kematian/)
 })
 
 test('what concerns a sealed member stands alone, without her name', async () => {
   const rows = await rowsOf('budi')
   assert.doesNotMatch(rows.join(), /Rahasia/)
-  const coded = rows.filter((row) => textOf(row).startsWith('Buka '))
+  const coded = rows.filter((row) => /Kode [0-9A-F]{6}/.test(row))
   assert.equal(coded.filter((row) => row.includes(sealed.perkara_id)).length, 1)
   const late = textOf(await read('hendra', '/petugas'), ' ')
   assert.match(late, /Pastikan laporan kematian \D+ 2 terlambat dari 2 /, 'her report does not join Bayu’s')

@@ -2,7 +2,6 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
 import { kodeOf } from '../../../platform/lib/uuid.ts'
-import { familyHref } from '../../../core/penduduk/keluarga/family-href.ts'
 import type { Cell } from '../../../core/perkara/look.ts'
 import { findWaitingAmong } from '../../../core/perkara/queue/queue-store.ts'
 import { groupMatters, type Task } from '../../../administration/tugas/inbox.ts'
@@ -14,24 +13,19 @@ import { findInstructions, findNames, type Names } from './people-store.ts'
 import { formatMinute } from '../../../core/periode/clock.ts'
 import { formatItemCount } from '../../../core/work/capped-count.ts'
 
-/** A row of the inbox in words. */
+/** One thing to do, in words. A family's task has one for each of its matters. */
 export interface InboxRow {
   task: Task
+  /** Those of the task's matters that this row opens. */
+  matters: Task
+  /** What to do. */
   title: string
+  /** Whom or what it is about, where this officer may read that. */
+  about: readonly string[]
   href: string
-  notes: readonly string[]
-  reasons: readonly Reason[]
-  /** How to meet or reach the people of the row. */
-  instructions: readonly string[]
-}
-
-/** One thing to do. */
-export interface Reason {
-  text: string
-  href: string
-  /** Whom it is about, where this officer may read that. */
-  names: readonly string[]
   doubts: readonly Cell[]
+  /** How to meet or reach its people. */
+  instructions: readonly string[]
 }
 
 interface CaseLine extends BundleLine {
@@ -42,19 +36,42 @@ interface CaseLine extends BundleLine {
 interface Known extends Names {
   /** By the id of any case of a bundle. */
   cases: ReadonlyMap<string, CaseLine>
+  /** By a matter's `key`. */
+  described: ReadonlyMap<string, Partial<Matter>>
 }
 
 /** Names whom these rows are about. Sealed people stay codes, and everybody named can read who saw their name. */
 export async function readInboxRows(act: Act, deps: OfficeDeps, tasks: readonly Task[]): Promise<InboxRow[]> {
-  const known = { ...(await findNames(act, tasks)), cases: await readCases(act, deps, tasks.flat()) }
+  const known: Known = {
+    ...(await findNames(act, tasks)),
+    cases: await readCases(act, deps, tasks.flat()),
+    described: await readDescribed(act, deps, tasks.flat()),
+  }
+  const rows = tasks.flatMap((task) =>
+    groupMatters(task, ({ name, href }) => `${name} ${href}`).map((matters) => ({ task, matters })),
+  )
   const instructions = await findInstructions(
     act,
-    tasks.map((task) => listMet(task, known)),
+    rows.map(({ matters }) => listMet(matters, known)),
   )
-  return tasks.map((task, at) => ({
-    ...describeTask(task, deps, known),
+  return rows.map((row, at) => ({
+    ...row,
+    ...describeRow(row, deps, known),
     instructions: instructions[at] ?? [],
   }))
+}
+
+async function readDescribed(
+  act: Act,
+  { work }: OfficeDeps,
+  matters: readonly Matter[],
+): Promise<Known['described']> {
+  const found = []
+  for (const source of work) {
+    const keys = matters.flatMap(({ name, key }) => (name === source.name && key) || [])
+    if (source.describe && keys.length > 0) found.push(...(await source.describe(act, keys)))
+  }
+  return new Map(found)
 }
 
 async function readCases(act: Act, deps: OfficeDeps, matters: readonly Matter[]): Promise<Known['cases']> {
@@ -87,51 +104,44 @@ function listMet(task: Task, known: Known): { people: string[]; cases: string[] 
   }
 }
 
-function describeTask(task: Task, { wilayah }: OfficeDeps, known: Known): Omit<InboxRow, 'instructions'> {
-  const [first] = task
-  const reasons = groupMatters(task, ({ name, href }) => `${name} ${href}`).map((same) =>
-    describeReason(same, known),
-  )
+function describeRow(
+  { task, matters }: Pick<InboxRow, 'task' | 'matters'>,
+  { wilayah }: OfficeDeps,
+  known: Known,
+): Pick<InboxRow, 'title' | 'about' | 'href' | 'doubts'> {
+  const first = { ...matters[0], ...known.described.get(matters[0].key ?? '') }
+  const line = lineOf(first, known)
+  const names = [...new Set([...matters.flatMap((one) => nameOf(one, known) ?? []), ...(line?.others ?? [])])]
   const family = known.families.get(first.keluarga_id ?? '')
   const kode_desa = first.kode_desa ?? family?.kode_desa
-  const village = kode_desa ? (wilayah.find(kode_desa) ?? wilayah.findRiwayat(kode_desa))?.nama : undefined
   const id = first.perkara?.perkara_id ?? first.perkara_id ?? first.individu_id
-  const title =
-    (family && say('keluarga.judul', { nama: family.nama })) ??
-    nameOf(first, known) ??
-    (first.subject || undefined) ??
-    (first.since && say('masuk_pada', { kapan: formatMinute(first.since) })) ??
-    (id ? say('buka', { kode: kodeOf(id) }) : village) ??
-    kode_desa ??
-    say(`golongan.${first.cost.kind}`)
-  const things = sumBy(task, ({ jumlah = 1 }) => jumlah)
-  const notes = [
-    village,
+  const things = sumBy(matters, ({ jumlah = 1 }) => jumlah)
+  const isLead = matters[0] === task[0]
+  // a matter of all its members needs no names beside the family's
+  const members = family && names.length >= family.jumlah ? '' : formatNames(names)
+  const isFamilyNamed = family && members !== family.nama && (isLead || !members)
+  const about = [
+    members,
+    isFamilyNamed && say('keluarga.judul', { nama: family.nama }),
+    names.length === 0 && !family && id && say('kotak_tugas.kode', { kode: kodeOf(id) }),
     first.subject,
-    family && say('lihat_verifikasi.jumlah_orang', { jumlah: family.jumlah }),
-    !family && things > 1 && say('kotak_tugas.sekaligus', { jumlah: formatItemCount(task) }),
+    isLead && kode_desa && ((wilayah.find(kode_desa) ?? wilayah.findRiwayat(kode_desa))?.nama ?? kode_desa),
+    family && !members && say('lihat_verifikasi.jumlah_orang', { jumlah: family.jumlah }),
+    !family && things > 1 && say('kotak_tugas.sekaligus', { jumlah: formatItemCount(matters) }),
+    first.title && first.text,
+    first.since && names.length === 0 && say('masuk_pada', { kapan: formatMinute(first.since) }),
   ]
   return {
-    task,
-    title,
-    href:
-      family && reasons.length > 1
-        ? familyHref(family.keluarga_id, 'diperiksa')
-        : (reasons[0]?.href ?? first.href),
-    notes: notes.flatMap((note) => (note && note !== title ? note : [])),
-    reasons: reasons.map((one) => (one.names.join() === title ? { ...one, names: [] } : one)),
+    title: first.title ?? first.text,
+    about: [...new Set(about.flatMap((part) => part || []))],
+    href: line ? `/petugas/kasus/${line.ids[0]}` : first.href,
+    doubts: line?.doubts ?? [],
   }
 }
 
-function describeReason(same: Task, known: Known): Reason {
-  const [first] = same
-  const line = lineOf(first, known)
-  return {
-    text: first.text,
-    href: line ? `/petugas/kasus/${line.ids[0]}` : first.href,
-    names: [...new Set([...same.flatMap((one) => nameOf(one, known) ?? []), ...(line?.others ?? [])])],
-    doubts: line?.doubts ?? [],
-  }
+function formatNames(names: readonly string[]): string {
+  const [nama] = names
+  return nama && names.length > 2 ? say('dan_lain', { nama, jumlah: names.length - 1 }) : names.join(', ')
 }
 
 function nameOf(matter: Matter, known: Known): string | undefined {

@@ -37,10 +37,10 @@ export function Cells({ cells }: { cells: readonly Cell[] }) {
 /** Why a case needs a look: the short word first, then what somebody wrote. */
 export function Doubts({ doubts }: { doubts: readonly Cell[] }) {
   return doubts.map((cell) => (
-    <div class="doubt">
-      <CellText cell={typeof cell === 'string' ? cell : { ...cell, text: '' }} />
+    <span class="doubt">
+      <CellText cell={typeof cell === 'string' ? cell : { ...cell, text: '', href: undefined }} />{' '}
       {typeof cell !== 'string' && <Note text={cell.text} />}
-    </div>
+    </span>
   ))
 }
 

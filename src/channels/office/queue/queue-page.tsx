@@ -1,5 +1,10 @@
+import type { VNode } from 'preact'
 import { langOf, say } from '../../../platform/lib/language.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
+import { Marked } from '../../../platform/web/in-language.tsx'
+import { EmptyState, OfficeCard } from '../../../platform/web/office/card.tsx'
+import { MenuButton } from '../../../platform/web/office/menu-button.tsx'
+import { PageHeading } from '../../../platform/web/office/page-heading.tsx'
 import type { CaseAct } from '../../../core/perkara/act.ts'
 import type { Choice } from '../../../core/perkara/look.ts'
 import type { OfficeFrame } from '../frame/frame-store.ts'
@@ -32,40 +37,47 @@ interface QueuePageProps extends RowsProps {
 export function QueuePage(props: QueuePageProps) {
   const { title, jenis, query, bundles, last, bulk, begin } = props
   const [first] = bundles
+  const others = props.kinds.filter((one) => one !== jenis).map(linkOfQueue)
+  const { wilayah, sesudah: _last, ...kept } = query
   return (
-    <>
-      <div class="row">
-        <h1>{title}</h1>
-        <Saved perkara_id={props.saved} />
+    <div class="inbox">
+      <PageHeading title={title} lead={props.saved && <Saved perkara_id={props.saved} />}>
+        <MenuButton title={say('kotak_tugas.jenis_lain')} links={others} />
+        <MenuButton title={say('sekaligus')} links={bulk.map(({ declared }) => linkOfAct(declared))} />
+        <MenuButton title={say('baru')} icon="plus" links={begin} />
         {first && (
-          <a class="button last" href={caseHref(first.lead.perkara_id, query)}>
+          <a class="button" href={caseHref(first.lead.perkara_id, query)}>
             {say('mulai_mendesak')}
           </a>
         )}
-      </div>
-      <div class="inbox">
-        <div class="filters">
-          {jenis !== undefined && <Filters {...props} />}
-          <People {...props} />
-        </div>
-        {first ? <Rows {...props} /> : <p>{say(last ? 'siapa.belum' : 'antrean_kosong')}</p>}
-        {last && (
-          <p>
-            <a href={hrefOf(jenis, { ...query, sesudah: keyOf(last) })}>{say('halaman_berikutnya')}</a>
-          </p>
-        )}
-      </div>
+      </PageHeading>
+      {jenis !== undefined && <Filters {...props} />}
       <div class="filters">
-        <Places {...props} />
-        <Orders jenis={jenis} query={query} />
-        <Acts title={say('sekaligus')} acts={bulk.map(({ declared }) => linkOfAct(declared))} />
-        <Acts title={say('baru')} acts={begin} />
-        <Acts
-          title={say('kotak_tugas.jenis_lain')}
-          acts={props.kinds.filter((one) => one !== jenis).map(linkOfQueue)}
+        <People {...props} />
+        <PlaceMenu
+          name="wilayah"
+          label={say('wilayah')}
+          places={props.places}
+          chosen={wilayah}
+          kept={{ jenis, ...kept }}
         />
+        <Orders jenis={jenis} query={query} />
       </div>
-    </>
+      {first ? <Rows {...props} /> : <NothingWaits title={say(last ? 'siapa.belum' : 'antrean_kosong')} />}
+      {last && (
+        <a class="button quiet" href={hrefOf(jenis, { ...query, sesudah: keyOf(last) })}>
+          {say('halaman_berikutnya')}
+        </a>
+      )}
+    </div>
+  )
+}
+
+export function NothingWaits({ title }: { title: string }): VNode {
+  return (
+    <OfficeCard>
+      <EmptyState icon="inbox" title={title} />
+    </OfficeCard>
   )
 }
 
@@ -78,42 +90,17 @@ function sumWaiting(waiting: readonly Waiting[]): Pick<Waiting, 'jumlah' | 'oran
   return { jumlah: sum('jumlah'), orang: sum('orang') || null }
 }
 
-/** The order of the list; the chosen one is no link. */
+/** The order of the list. The button names the chosen one. */
 function Orders({ jenis, query }: Pick<QueuePageProps, 'jenis' | 'query'>) {
-  return (
-    <p>
-      {`${say('urut')}: `}
-      {[undefined, ...ORDER_NAMES].map((urut, n) => {
-        const text = say(`urut.${urut ?? 'tenggat'}`)
-        const href = hrefOf(jenis, { ...query, urut, sesudah: undefined })
-        return (
-          <>
-            {n > 0 && ', '}
-            {urut === query.urut ? <strong>{text}</strong> : <a href={href}>{text}</a>}
-          </>
-        )
-      })}
-    </p>
-  )
+  const nameOf = (urut: QueueQuery['urut']): string => say(`urut.${urut ?? 'tenggat'}`)
+  const links = [undefined, ...ORDER_NAMES]
+    .filter((urut) => urut !== query.urut)
+    .map((urut) => ({ text: nameOf(urut), href: hrefOf(jenis, { ...query, urut, sesudah: undefined }) }))
+  return <MenuButton title={`${say('urut')}: ${nameOf(query.urut)}`} links={links} />
 }
 
 export function linkOfAct({ kind, tindakan }: CaseAct): MenuLink {
   return { href: `/petugas/${kind.jenis}/${tindakan}`, text: say(tindakan) }
-}
-
-export function Acts({ title, acts }: { title: string; acts: readonly MenuLink[] }) {
-  if (acts.length === 0) return null
-  return (
-    <p>
-      {`${title}: `}
-      {acts.map(({ href, text }, n) => (
-        <>
-          {n > 0 && ', '}
-          <a href={href}>{text}</a>
-        </>
-      ))}
-    </p>
-  )
 }
 
 function Filters({ jenis, query, frame }: QueuePageProps) {
@@ -173,27 +160,35 @@ export function Chips({
   )
 }
 
-/** A list of places, if there is one. */
-function Places({ jenis, query, places }: QueuePageProps) {
-  const { wilayah = '', sesudah: _last, ...others } = query
+/** Narrows a list to one place, which its button then names. `kept` are the list's other filters. */
+export function PlaceMenu(props: {
+  name: string
+  label: string
+  places: readonly Choice[]
+  chosen: string | undefined
+  kept?: Readonly<Record<string, string | undefined>>
+}): VNode | null {
+  const { name, label, places, chosen, kept = {} } = props
   if (places.length === 0) return null
   return (
-    <form class="row" action={INBOX}>
-      {Object.entries({ jenis, ...others }).map(
-        ([name, value]) => value && <input type="hidden" name={name} value={value} />,
-      )}
-      <label for="wilayah">{say('wilayah')}</label>
-      <div>
-        <select name="wilayah" id="wilayah">
+    <MenuButton
+      title={<Marked text={places.find(({ value }) => value === chosen)?.text ?? label} />}
+      icon="map-pin"
+    >
+      <form action={INBOX}>
+        {Object.entries(kept).map(
+          ([key, value]) => value && <input type="hidden" name={key} value={value} />,
+        )}
+        <select name={name} aria-label={label}>
           <option value="">{say('semua_wilayah')}</option>
           {places.map(({ value, text }) => (
-            <option value={value} selected={value === wilayah} lang={langOf(text)}>
+            <option value={value} selected={value === chosen} lang={langOf(text)}>
               {text}
             </option>
           ))}
         </select>
-      </div>
-      <button class="plain">{say('tampilkan')}</button>
-    </form>
+        <button>{say('tampilkan')}</button>
+      </form>
+    </MenuButton>
   )
 }

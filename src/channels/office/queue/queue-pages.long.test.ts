@@ -127,9 +127,9 @@ test('who visits and the village read names, but not how a person is visited, an
 test('the inbox has every kind, and the address of a kind’s queue leads to its filter', async () => {
   const inbox = await read('sri', '/petugas/tugas')
   for (const row of [
-    /Mama Yohana.*?Verifikasi usulan</,
-    /Siti Sariyem.*?Saring sanggahan/,
-    /Pak Made.*?Telaah keberatan/,
+    /Verifikasi usulan<\/b> <[^>]+>Mama Yohana/,
+    /Saring sanggahan baru<\/b> <[^>]+>Siti Sariyem/,
+    /Telaah keberatan baru<\/b> <[^>]+>Pak Made/,
   ])
     assert.match(inbox, row)
   const { statusCode, headers } = await ask('sri', 'GET', '/petugas/sanggahan?urut=lama')

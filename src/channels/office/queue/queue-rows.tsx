@@ -49,7 +49,7 @@ export function Rows(props: RowsProps) {
         </table>
       </div>
       {possible.map(({ declared: { kind, tindakan } }) => (
-        <button class="plain" formaction={`/petugas/${kind.jenis}/${tindakan}`}>
+        <button class="button quiet" formaction={`/petugas/${kind.jenis}/${tindakan}`}>
           {say('untuk_yang_dipilih', { tindakan: say(tindakan) })}
         </button>
       ))}

@@ -5,6 +5,7 @@ import { inReach } from '../../../platform/db/outage.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { kodeOf } from '../../../platform/lib/uuid.ts'
 import { type Anggaran, listAnggaran } from '../../kepesertaan/anggaran.ts'
+import { formatPeriode } from '../../periode/calendar.ts'
 import { inForce } from '../../petugas/petugas-store.ts'
 import { DRAWN_ROWS } from '../../work/draw-rows.ts'
 import { defineWork, type Reader, type Work, type WorkItem } from '../../work/work.ts'
@@ -116,19 +117,33 @@ function programOf(isi: object): string | undefined {
   return typeof program === 'string' ? program : undefined
 }
 
-function itemOf({ usul_id, tindakan, isi }: Asked, programs: readonly Anggaran[]): WorkItem {
-  const item = { due: null, href: `${WAITING_PAGE}?usul=${usul_id}#${usul_id}` }
+function itemOf({ usul_id, tindakan, isi, subject, waktu }: Asked, programs: readonly Anggaran[]): WorkItem {
+  const item = {
+    due: null,
+    since: waktu,
+    title: say(tindakan),
+    href: `${WAITING_PAGE}?usul=${usul_id}#${usul_id}`,
+  }
   if ('individu_id' in isi) return { ...item, individu_id: String(isi.individu_id) }
   const key = programOf(isi)
   const own = programs.find(({ anggaran_id, program }) => key === anggaran_id || key === program)
-  if (!own) return { ...item, subject: say(tindakan) }
-  return { ...item, subject: `${say(tindakan)}: ${own.nama}`, kode_desa: own.kode_desa }
+  if (own) return { ...item, title: `${say(tindakan)}: ${own.nama}`, kode_desa: own.kode_desa }
+  const sent: Readonly<Record<string, unknown>> = { ...isi }
+  const { periode } = sent
+  const named = NAMING_FIELDS.map((name) => sent[name]).filter((value) => typeof value === 'string')
+  const month = typeof periode === 'string' && /^\d{4}-\d\d$/.test(periode) ? [formatPeriode(periode)] : []
+  return { ...item, subject: subject ?? [...named, ...month].join(', ') }
 }
+
+/** They tell two requests of one act apart, and name no resident. */
+const NAMING_FIELDS: readonly string[] = ['sumber_desil', 'versi', 'nomor_dokumen', 'nomor']
 
 interface Asked {
   usul_id: string
   tindakan: string
   isi: object
+  waktu: Date
+  subject?: string | undefined
 }
 
 function refusedWork(acts: readonly AnyAct[]): Work {
@@ -139,7 +154,9 @@ function refusedWork(acts: readonly AnyAct[]): Work {
     href: WAITING_PAGE,
     undated: 'It is news for some days. What was asked for keeps its own deadline.',
     async waiting(act) {
-      const { rows } = await sql<Asked>`select usul_id, tindakan, isi from usul_tindakan
+      const { rows } = await sql<
+        Omit<Asked, 'subject'>
+      >`select usul_id, tindakan, isi, waktu from usul_tindakan
         where coalesce(pengusul_id, petugas_id) = ${act.actor.petugas_id} and sebab_penolakan is not null and perkara_id is null
           and diambil_pada > jam() - interval '4 days' and ${inReach(act.tx)}`.execute(act.tx)
       const lapsed = await findLapsedRequests(act, listApprovals(acts))
@@ -230,7 +247,7 @@ function itemOfCase({ perkara_id, jenis, individu_id, waktu }: OnCase): WorkItem
   return {
     // a private case joins no family's row
     ...(individu_id && !findKind(jenis)?.work.isPrivate
-      ? { individu_id }
+      ? { individu_id, subject: say(`jenis.${jenis}`) }
       : { subject: `${say(`jenis.${jenis}`)} ${kodeOf(perkara_id)}` }),
     due: answerDue(waktu),
     href: `/petugas/kasus/${perkara_id}`,

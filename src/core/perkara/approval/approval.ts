@@ -12,6 +12,8 @@ export interface ApprovalRequest {
   petugas_id: string
   waktu: Date
   kode_kabkota: string
+  /** The name of what it is about, where `isi` has only an id. */
+  subject?: string | undefined
 }
 
 /** Has this officer had a part in what the request is about, so that another must confirm it? `sent` is its input. */

@@ -13,6 +13,7 @@ import type { LookAbout, Section } from '../look.ts'
 import type { ActTable } from '../../table/table-act.ts'
 import { todayOf } from '../../periode/local-day.ts'
 import type { SheetResults } from '../../table/sheet-results.ts'
+import type { BarsSecond } from '../approval/approval.ts'
 
 /** The document by which a party that is not on this installation acted. */
 export const DOKUMEN = {
@@ -38,6 +39,7 @@ export function defineRecordedAct<F extends TProperties, R extends TSchema = TSc
     hands?: R
     isFromRow?: true
     about?: LookAbout
+    barsSecond?: BarsSecond
     table?: ActTable<NoInfer<OfficeInput<F>>>
     /** As in `defineOfficeAct`: both officers sign what reaches far. */
     tanda?: (act: Act, input: RecordedInput<F>) => Promise<JsonObject> | JsonObject

@@ -215,10 +215,10 @@ export async function findLeftImpor(act: Act): Promise<string[]> {
 }
 
 /** Which of these imports exist. */
-export async function findKnownImpor(act: Act, impor_ids: readonly string[]): Promise<Set<string>> {
-  const { rows } = await sql<Pick<Impor, 'impor_id'>>`
-    select impor_id from impor where impor_id = any (${impor_ids}::uuid[])`.execute(act.tx)
-  return new Set(rows.map((row) => row.impor_id))
+export async function findKnownImpor(act: Act, impor_ids: readonly string[]): Promise<Map<string, string>> {
+  const { rows } = await sql<Pick<Impor, 'impor_id' | 'nama_berkas'>>`
+    select impor_id, nama_berkas from impor where impor_id = any (${impor_ids}::uuid[])`.execute(act.tx)
+  return new Map(rows.map((row) => [row.impor_id, row.nama_berkas]))
 }
 
 /**

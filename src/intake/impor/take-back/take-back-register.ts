@@ -51,12 +51,13 @@ async function findAsked(act: Act, days = WAITS_DAYS): Promise<ApprovalRequest[]
   const asked = [...byFile.values()].flatMap(([word]) => (word && !word.menentukan ? word : []))
   // these roles also read the words about files that they can't open
   const isTaker = asked.length > 0 && ['admin_kabkota', 'pusdatin'].includes(act.actor.peran)
-  const known = isTaker ? await findKnownImpor(act, [...byFile.keys()]) : byFile
+  const known = isTaker ? await findKnownImpor(act, [...byFile.keys()]) : null
   return asked
-    .filter(({ impor_id }) => known.has(impor_id))
+    .filter(({ impor_id }) => !known || known.has(impor_id))
     .map((word) => ({
       ...word,
       usul_id: word.tarik_id,
+      subject: known?.get(word.impor_id),
       isi: { impor_id: word.impor_id, sebab_ditarik: word.sebab },
     }))
 }

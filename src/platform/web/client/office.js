@@ -25,7 +25,7 @@ addEventListener('keydown', (event) => {
 
 /** In a queue, J and K go to the next and the previous row, and X selects the row. */
 function findInQueue(name) {
-  const rows = [...document.querySelectorAll('.queue tbody tr')]
+  const rows = [...document.querySelectorAll('.queue :is(tbody tr, li)')]
   const at = rows.findIndex((row) => row.contains(document.activeElement))
   if (name === 'X') return rows[at]?.querySelector('[name=pilih]')
   const step = { J: 1, K: -1 }[name]
