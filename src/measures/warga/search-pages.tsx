@@ -56,11 +56,10 @@ export function CariPage(props: CariProps) {
       <PageHeading title={judul} />
       {tasks.length > 0 && <Tasks tasks={tasks} />}
       <Places {...props} />
-      <OfficeCard title={isTaskOnly && say('menu.cari')}>
-        {isTaskOnly && hasil && <p class="govuk-body">{say('pencarian.tanpa_hasil')}</p>}
-        {isTaskOnly && !hasil && <p class="govuk-body">{say('pencarian.belum_dicari')}</p>}
-        <CariForm {...props} />
-      </OfficeCard>
+      {isTaskOnly && <h2>{say('menu.cari')}</h2>}
+      {isTaskOnly && hasil && <p class="govuk-body">{say('pencarian.tanpa_hasil')}</p>}
+      {isTaskOnly && !hasil && <p class="govuk-body">{say('pencarian.belum_dicari')}</p>}
+      <CariForm {...props} />
       {hasil && !isTaskOnly && <ResultSection {...props} hasil={hasil} />}
       {hasil && !isTaskOnly && props.mayEnter && <NotFound hasPaper={!props.context.service?.desa} />}
       {props.children}

@@ -247,7 +247,7 @@ function itemOfCase({ perkara_id, jenis, individu_id, waktu }: OnCase): WorkItem
   return {
     // a private case joins no family's row
     ...(individu_id && !findKind(jenis)?.work.isPrivate
-      ? { individu_id, subject: say(`jenis.${jenis}`) }
+      ? { individu_id }
       : { subject: `${say(`jenis.${jenis}`)} ${kodeOf(perkara_id)}` }),
     due: answerDue(waktu),
     href: `/petugas/kasus/${perkara_id}`,
