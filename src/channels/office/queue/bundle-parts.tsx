@@ -38,10 +38,15 @@ export function Cells({ cells }: { cells: readonly Cell[] }) {
 export function Doubts({ doubts }: { doubts: readonly Cell[] }) {
   return doubts.map((cell) => (
     <span class="doubt">
-      <CellText cell={typeof cell === 'string' ? cell : { ...cell, text: '', href: undefined }} />{' '}
+      <CellText cell={typeof cell === 'string' ? cell : tagOf(cell)} />{' '}
       {typeof cell !== 'string' && <Note text={cell.text} />}
     </span>
   ))
+}
+
+/** Without its link, because the whole row is one. */
+function tagOf({ href: _href, ...cell }: Exclude<Cell, string>): Cell {
+  return { ...cell, text: '' }
 }
 
 /** On the page after a decision: that it was saved, and the way back to its case, where a wrong one is taken back. */
