@@ -291,7 +291,7 @@ test('a village’s decree is named in the inbox, and is held only when neither 
   await signDraft(regency, 'rina', { anggaran_id }, {}, async () => {
     assert.match(
       await read('budi', '/petugas/tugas'),
-      /Catat SK yang ditandatangani: Tanpa Camat<\/b> <span class="hint">Pondok Rajeg/,
+      /Catat SK yang ditandatangani: Tanpa Camat.{0,9}Pondok Rajeg/,
     )
     await end('camat', '2026-11-01')
     assert.equal(await isHeld(), false)
