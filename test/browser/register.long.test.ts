@@ -167,6 +167,7 @@ test('a sheet passes axe, and is read, changed and sent by keyboard without Java
 
 test('after a flood people are listed by name on a phone, verified, listed until a day, and asked again before it', async () => {
   const ratna = await openAs('ratna', '/petugas/tugas?jenis=kejadian')
+  await ratna.click('main summary:text("Baru")')
   await press(ratna, 'text=Buka pendataan kejadian')
   await ratna.selectOption('[name=kode_kabkota]', '3201')
   await ratna.selectOption('[name=jenis_kejadian]', 'bencana')

@@ -58,7 +58,7 @@ async function home(who: Clerk) {
 
 async function openTask(who: Clerk, words: string) {
   await home(who)
-  await who.press(who.page.locator('main form p', { hasText: words }).locator('button').first())
+  await who.press(who.page.locator('main form button.item', { hasText: words }).first())
 }
 
 async function openFamily(nik: string) {
@@ -273,8 +273,8 @@ test('the head confirms recorded aid and a death, and both take a wrong list bac
   )
   const file = sri.page.url()
   await sri.sees('menunggu kepala desa')
-  for (const _ of ['deciles', 'recipients']) {
-    await openTask(sugeng, 'Periksa catatan bantuan')
+  for (const about of ['Berkas desil.csv', 'Berkas pkh.csv']) {
+    await openTask(sugeng, about)
     await sugeng.go('Lihat dulu isinya')
     await sugeng.sees(headOf(20).nama)
     await sugeng.page.goBack()

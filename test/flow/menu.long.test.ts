@@ -5,10 +5,12 @@ import { USUAL_OPERATIONS } from '../../src/channels/office/api/api-page.tsx'
 import { PLACES } from '../../src/channels/office/frame/menu.ts'
 import { PERAN_PETUGAS, type PeranPetugas } from '../../src/core/petugas/petugas.ts'
 import { PIHAK } from '../../src/platform/db/installation/pihak.ts'
+import { openKejadian } from '../../src/intake/kejadian/acts.ts'
+import { uuidFrom } from '../../src/platform/lib/uuid.ts'
 import { signIn } from '../support/accounts.ts'
 import { createCase } from '../support/cases.ts'
 import { linksOf, navOf, openEveryRole } from '../support/pages/menu.ts'
-import { runWithout } from '../support/regency.ts'
+import { act, runWithout } from '../support/regency.ts'
 import { mainOf } from '../support/pages/visitor.ts'
 
 const LATIHAN = 'https://latihan.example.go.id'
@@ -158,10 +160,12 @@ test('every role has one list of programmes, and the address of the second leads
     assert.equal((await ask(peran, '/petugas/anggaran')).headers.location, '/petugas/program')
 })
 
+const TASKS = /id="tugas">.*?<\/section>/s
+
 async function search(peran: PeranPetugas, nama: string) {
   const { statusCode, body } = await ask(peran, '/petugas/cari', { nama })
   assert.equal(statusCode, 200, nama)
-  return linksOf(/<section id="tugas">.*?<\/section>/s.exec(body)?.[0] ?? '')
+  return linksOf(TASKS.exec(body)?.[0] ?? '')
 }
 
 // biome-ignore format: one search, one line
@@ -188,6 +192,15 @@ const TYPED: readonly (readonly [PeranPetugas, string, string])[] = [
   ['admin_kabkota', 'tanggal merah', 'Tambah hari libur'],
   ['pengawas', 'pungli', 'Pengaduan'],
   ['pusdatin', 'kuota', 'Kuota program'],
+  ['verifikator', 'bencana', 'Data orang karena kejadian'],
+  ['operator_desa', 'banjir', 'Data orang karena kejadian'],
+  ['pusdatin', 'kebakaran', 'Buka pendataan kejadian'],
+  ['petugas_lapangan', 'wawancara', 'Kunjungan hari ini'],
+  ['verifikator', 'gagal bayar', 'Pembayaran bantuan'],
+  ['kepala_opd', 'laporan bank', 'Unggah laporan pembayaran'],
+  ['verifikator', 'ralat hak', 'Ralat hak satu tahap'],
+  ['operator_desa', 'cap jempol', 'Catat penyaluran'],
+  ['kepala_opd', 'laporan tahunan', 'Program bantuan'],
 ]
 
 test('the search box finds a task by everyday words, among its first three', async () => {
@@ -201,13 +214,16 @@ test('the search box finds a task by everyday words, among its first three', asy
 })
 
 test('it finds only what the role may do here, and no task for a name', async () => {
-  assert.deepEqual(await search('operator_desa', 'undang'), [])
-  assert.deepEqual(await search('camat', 'meninggal'), [])
-  assert.doesNotMatch(JSON.stringify(await search('verifikator', 'templat')), /templat/i)
+  assert.doesNotMatch(JSON.stringify(await search('operator_desa', 'undang')), /invitePetugas/)
+  for (const { href, text } of await search('camat', 'meninggal')) {
+    assert.doesNotMatch(text, /kematian/)
+    assert.equal((await ask('camat', href)).statusCode, 200, href)
+  }
+  assert.doesNotMatch(JSON.stringify(await search('verifikator', 'templat')), /uploadTemplat/)
   for (const nama of ['Siti Aminah', 'Budi Santoso', 'Sariyem', '<b>xx</b>'])
     assert.deepEqual(await search('verifikator', nama), [], nama)
   await runWithout(regency)
-  assert.equal((await search('verifikator', 'templat'))[0]?.text, 'Unggah templat kementerian')
+  assert.equal((await search('verifikator', 'templat'))[0]?.href, '/petugas/penyerahan/uploadTemplat')
   await runWithout(regency, [])
 })
 
@@ -267,7 +283,7 @@ test('each name of the ministry in the handbook finds a task of the roles that i
         .split(', ')
         .map((one) => ROLE_OF[one] ?? assert.fail(one))) {
         const { body } = await ask(peran, '/petugas/cari', { nama })
-        const [first] = linksOf(/<section id="tugas">.*?<\/section>/s.exec(body)?.[0] ?? '')
+        const [first] = linksOf(TASKS.exec(body)?.[0] ?? '')
         if (!first || first.href.includes('/panduan/') || body.includes('id="hasil"'))
           faults.push(`${peran}: ${nama}`)
         else assert.ok((await ask(peran, first.href)).statusCode < 400, first.href)
@@ -300,6 +316,49 @@ test('somebody who is called like a task is listed when asked for, and nonsense 
   assert.match(await find({ nama: 'bulan', warga: 'bulan' }), /Bulan Purnama/)
   for (const nama of ['sari', 'Agoes Sarri']) assert.match(await find({ nama }), /Agus Sari/, nama)
   for (const nama of ['gis xyz', 'ks qwerty']) assert.doesNotMatch(await find({ nama }), /Agus Sari/, nama)
+})
+
+test('the last result is the handbook’s section, and leads to its heading', async () => {
+  const { body } = await ask('kepala_opd', '/petugas/cari', { nama: 'laporan bank' })
+  const [, page = '', id] = /href="(\/petugas\/panduan\/[\w-]+)#([^"]+)"/.exec(mainOf(body)) ?? []
+  assert.ok((await read('kepala_opd', page)).includes(`id="${id}">Laporan dari bank<`))
+})
+
+test('an open event is found by its name, by those who work on events', async () => {
+  const event = {
+    perkara_id: uuidFrom('erupsi'),
+    peristiwa_id: uuidFrom('erupsi', 'buka'),
+    ke: 'pendataan',
+    jenis_kejadian: 'bencana',
+    nama: 'Erupsi Gunung Salak',
+    nomor_kejadian: '12',
+    dasar: 'SK 12/2026',
+    berlaku_sampai: '2027-06-30',
+    kode_kabkota: '3201',
+  } as const
+  await act(regency, 'ratna', (own) => openKejadian.take(own, [event]))
+  for (const peran of ['operator_desa', 'verifikator', 'pusdatin'] as const)
+    for (const typed of ['erupsi', 'gunung salak']) {
+      const [first] = await search(peran, typed)
+      assert.match(first?.text ?? '', /^Erupsi Gunung Salak/, `${peran}: ${typed}`)
+      assert.match(await read(peran, first?.href ?? ''), /Erupsi Gunung Salak/)
+    }
+  assert.deepEqual(await search('camat', 'erupsi'), [])
+})
+
+test('a word before a ticket, and a village after a name, lose no result', async () => {
+  const { perkara_id, tiket } = await createCase(regency, 'Tukinem', 'diajukan')
+  await createCase(regency, 'Neneng Sukahati', 'diajukan')
+  for (const nama of [`tiket ${tiket}`, `cek No. tiket: ${tiket}, PIN 123456`])
+    assert.equal(
+      (await ask('verifikator', '/petugas/cari', { nama })).headers.location,
+      `/petugas/kasus/${perkara_id}`,
+    )
+  const find = async (nama: string) =>
+    /id="hasil".*/s.exec((await ask('verifikator', '/petugas/cari', { nama })).body)?.[0] ?? ''
+  for (const nama of ['Tukinem Pondok Rajeg', 'tukinem, desa pondok rajeg', 'Tukinem di Cibinong'])
+    assert.match(await find(nama), />Tukinem</, nama)
+  assert.match(await find('Neneng Sukahati'), />Neneng Sukahati</, 'she is called like another village')
 })
 
 test('the API page lists twenty operations that exist, in two languages', async () => {

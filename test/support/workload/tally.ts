@@ -22,7 +22,7 @@ export interface Entry extends Load {
   obstacle?: string | undefined
 }
 
-type Scaled = Pick<Matter, 'name' | 'cost' | 'jumlah' | 'drawn' | 'subject'>
+type Scaled = Pick<Matter, 'name' | 'cost' | 'jumlah' | 'drawn' | 'subject' | 'title' | 'individu_id'>
 
 /**
  * An item as a regency `factor` times as large has it. That has more families and villages, but no more files and rounds:
@@ -49,8 +49,9 @@ export function scaleItem(item: Scaled, factor: number): Load {
 }
 
 /** The sources of second signatures are declared by family, but also hold the one signature under a file or round. */
-function growsInNumber({ cost, subject }: Scaled): boolean {
-  return cost.unit === 'village' || (cost.unit === 'family' && !(cost.kind === 'persetujuan' && subject))
+function growsInNumber({ cost, subject, title, individu_id }: Scaled): boolean {
+  const isOfThing = !individu_id && (title ?? subject)
+  return cost.unit === 'village' || (cost.unit === 'family' && !(cost.kind === 'persetujuan' && isOfThing))
 }
 
 /** Counts work when it appears in an inbox, whether it is then done, ends by itself or stays. */

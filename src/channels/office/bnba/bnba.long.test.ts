@@ -233,7 +233,7 @@ test('each number on the home page is the total of the list that it leads to, an
   ] as const) {
     const shown = [
       ...(await htmlOf(who, '/petugas')).matchAll(
-        /bnba(\?[^"]+)">[^<]+(?:<[^>]+>)+(\d+|(?:Bantuan b|B)elum tercatat)/g,
+        /bnba(\?[^"]+)">(?:<[^>]+>)*[^<]+(?:<[^>]+>\s*)+(\d+|(?:Bantuan b|B)elum tercatat)/g,
       ),
     ]
     assert.equal(shown.length, count)

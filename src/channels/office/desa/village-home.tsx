@@ -13,7 +13,7 @@ import type { OfficeDeps } from '../frame/office.ts'
 import { BackupCard, readBackupState } from '../cadangan/backup-card.tsx'
 import { MachineCard } from '../home/machine-card.tsx'
 import { dropSharedWork, type RoleWork } from '../inbox/other-roles.ts'
-import { type InboxRow, readInboxRows } from '../inbox/read-rows.ts'
+import { readInboxRows } from '../inbox/read-rows.ts'
 import { TaskButtons } from '../inbox/role-work.tsx'
 import { countSickRequests, readVillageSteps, type VillageStep } from './read-village-steps.ts'
 import { VILLAGE_GUIDE } from '../frame/guides.ts'
@@ -61,7 +61,7 @@ export async function showVillageHome(
               <EmptyState icon="check" title={say('register_desa.tanpa_tugas')} />
             )}
             {roles.map((one) => (
-              <TaskButtons peran={one.peran} rows={one.rows.flatMap(splitByReason)} now={act.now} />
+              <TaskButtons peran={one.peran} rows={one.rows} now={act.now} />
             ))}
           </OfficeCard>
           {backup?.reasons.length === 0 && <BackupCard {...backup} />}
@@ -75,11 +75,6 @@ export async function showVillageHome(
     </>
   )
   return { title: say('menu.beranda'), body }
-}
-
-/** A family's page shows the work of one role only, so each button leads straight to its work. */
-function splitByReason(row: InboxRow): InboxRow[] {
-  return row.reasons.map((reason) => ({ ...row, href: reason.href, reasons: [reason] }))
 }
 
 function Step(props: VillageStep & { number: number; hasButton: boolean }): VNode {

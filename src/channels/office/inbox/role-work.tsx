@@ -4,9 +4,8 @@ import { OfficeCard } from '../../../platform/web/office/card.tsx'
 import { ButtonRow, RowList } from '../../../platform/web/office/row.tsx'
 import { listLate } from '../../../administration/tugas/inbox.ts'
 import { inboxHref } from '../../../administration/tugas/pages/inbox-address.ts'
-import { TaskDue, WORK_ICONS } from '../../../administration/tugas/pages/work-cards.tsx'
 import type { RoleWork } from './other-roles.ts'
-import { Marked } from '../../../platform/web/in-language.tsx'
+import { listRowParts } from './row-parts.tsx'
 
 /** What waits for one of an officer's other roles. Each button takes that role, and opens its task. */
 export function OtherRoleWork({ peran, tasks, rows, now }: RoleWork & { now: Date }): VNode {
@@ -32,19 +31,11 @@ export function TaskButtons(props: Omit<RoleWork, 'tasks'> & { now: Date; childr
   const { peran, rows, now, children } = props
   if (rows.length === 0 && !children) return null
   return (
-    <form class="rows" method="post" action="/petugas/peran">
+    <form class="rows matters" method="post" action="/petugas/peran">
       <input type="hidden" name="peran" value={peran} />
       <RowList>
-        {rows.map(({ task, title, href, reasons }) => (
-          <ButtonRow
-            name="ke"
-            value={href}
-            icon={WORK_ICONS[task[0].cost.kind]}
-            tone={task[0].isUrgent ? 'bad' : ''}
-            title={<Marked text={title} />}
-            hint={reasons.map(({ text }) => text).join(' · ')}
-            end={<TaskDue matters={task} now={now} />}
-          />
+        {rows.map((row) => (
+          <ButtonRow name="ke" value={row.href} {...listRowParts(row, now)} />
         ))}
         {children}
       </RowList>

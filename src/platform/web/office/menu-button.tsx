@@ -2,7 +2,7 @@ import type { ComponentChildren, VNode } from 'preact'
 import { OfficeIcon, type OfficeIconName } from './office-icon.tsx'
 
 interface Props {
-  title: string
+  title: ComponentChildren
   icon?: OfficeIconName
   links?: readonly { href: string; text: ComponentChildren }[]
   /** Further links and buttons. A paragraph among them heads a group. */
