@@ -2,7 +2,7 @@ import { budgetOf } from '../../platform/audit/opening-budget.ts'
 import { HUBUNGAN } from '../../core/penduduk/keluarga/keluarga.ts'
 import type { SyntheticIndividu, SyntheticKeluarga, Truth } from './population/make-family.ts'
 import type { Resident } from './month/stage.ts'
-import { MARRIED, UNMARRIED } from './population/population-plan.ts'
+import { AGED, MARRIED, UNMARRIED } from './population/population-plan.ts'
 
 /** A generated person of the register. */
 export interface Known extends Resident {
@@ -91,9 +91,6 @@ export function chooseCast(families: readonly SyntheticKeluarga[]): Cast {
       .map(idOf),
   }
 }
-
-/** Born until then: at least 60, whatever the month of the demo. */
-const AGED = '1962-01-01'
 
 /** The poorest first, and in the village that has the most families. */
 function chooseRecipients(families: readonly SyntheticKeluarga[]): Pick<Cast, 'elders' | 'villagers'> {

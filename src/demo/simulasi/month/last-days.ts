@@ -2,6 +2,7 @@ import { addDays } from '../../../platform/lib/date.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { periodeTujuan } from '../../../core/periode/periode.ts'
 import type { Known } from '../cast.ts'
+import { AGED } from '../population/population-plan.ts'
 import { objectAndComplain, usulanOf } from './citizens.ts'
 import type { WaitingCase } from './client.ts'
 import { personPage, tellOffice } from './family.ts'
@@ -87,7 +88,10 @@ export async function askToday(saga: Saga): Promise<void> {
   const next = () => people.shift() ?? saga.cast.kept
   await tellOffice(saga, next(), { kolom: 'telepon', benar: '084012345678' })
   await tellOffice(saga, next(), { kolom: 'nama_ibu_kandung', benar: 'Siti Rohmah' })
-  await tellOffice(saga, next(), { kolom: 'keluarga', benar: 'Anak saya kembali tinggal di rumah.' })
+  await tellOffice(saga, next(), {
+    kolom: 'keluarga',
+    benar: 'Seorang kerabat sekarang tinggal bersama saya.',
+  })
   for (let n = 0; n < 3; n++) {
     const { individu_id } = next()
     await team.verifikator_lain.take(uuidFrom('month', 'kelayakan', individu_id), 'openKelayakan', {
@@ -95,7 +99,7 @@ export async function askToday(saga: Saga): Promise<void> {
         individu_id,
         program: 'DTKS',
         sumber_kelayakan: 'lapangan',
-        bukti: 'Anaknya sekarang punya gaji tetap.',
+        bukti: 'Kata tetangga, penghasilannya sudah cukup.',
       },
     })
   }
@@ -105,7 +109,7 @@ export async function askToday(saga: Saga): Promise<void> {
       ...{ nik, keperluan_reaktivasi, bukti: 'Surat dokter RSUD Cibinong nomor 445/1203.' },
     })
   }
-  const { individu_id } = next()
+  const { individu_id } = people.find(({ tanggal_lahir }) => tanggal_lahir > AGED) ?? saga.cast.kept
   await team.operator.take(uuidFrom('month', 'startPbi', individu_id), 'startPbi', {
     ...{ individu_id, sumber_pbi: 'phk' },
   })
@@ -114,7 +118,7 @@ export async function askToday(saga: Saga): Promise<void> {
     sebab_permintaan: 'Pabrik di dua kecamatan tutup bulan ini.',
   })
   await objectAndComplain(saga)
-  await proposeElsewhere(saga, next())
+  await proposeElsewhere(saga, people.find((one) => one.individu_id !== individu_id) ?? next())
 }
 
 /** Somebody has moved without telling anybody, and asks where they live now: two regencies know them. */

@@ -22,7 +22,7 @@ export async function visitOldData(saga: Saga): Promise<void> {
       ...{ kunjungan_id, hasil: 'ditemui', mulai, kriteria: dwellingOf(kunjungan_id) },
     })
   const note = (tindakan: string, { individu_id }: Known, said: object) =>
-    team.lapangan.act('individu', tindakan, individu_id, { individu_id, bukti: 'Kata ibunya.', ...said })
+    team.lapangan.act('individu', tindakan, individu_id, { individu_id, bukti: 'Kata keluarganya.', ...said })
   await note('recordSekolah', child, { kelas_sekolah: 7, mulai })
   await note('recordKehamilan', mother, { perkiraan_lahir: addDays(mulai, 120) })
   await note('recordDisabilitas', head, { mulai, kesulitan: { melihat: 'sulit_sekali' } })

@@ -23,6 +23,8 @@ export const UNMARRIED = 1
 export const MARRIED = 2
 const DIVORCED = 3
 export const WIDOWED = 4
+/** Born until then: at least 60, whatever the month of the demo. */
+export const AGED = '1962-01-01'
 
 const CANDIDATES = 3
 

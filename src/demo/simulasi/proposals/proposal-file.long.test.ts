@@ -4,6 +4,10 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after, test } from 'node:test'
 import { createUsulanFile, type UsulanFileOptions } from './proposal-file.ts'
+import { createBarisUsulan } from './proposal-row.ts'
+import { Random } from '../random.ts'
+import type { SyntheticKeluarga } from '../population/make-family.ts'
+import { HUBUNGAN } from '../../../core/penduduk/keluarga/keluarga.ts'
 import { ERRORS } from './proposal-faults.ts'
 import { checkUsulanFile } from '../../../../test/support/files/check-usulan-file.ts'
 import type { Kode } from '../../../intake/impor/read/values/codes.ts'
@@ -39,6 +43,23 @@ test('only the requested villages, and no sealed person', () => {
   assert.ok(rows.length > 0)
   for (const row of rows)
     assert.ok(row.replaceAll('.', '').includes(first.kode_desa), 'row of another village')
+})
+
+test('the reason that a clerk gives is true of the family', () => {
+  const random = new Random(1)
+  const given = Map.groupBy(families, (one) => createBarisUsulan(random, one)[0]?.alasan)
+  const fits: Record<string, (family: SyntheticKeluarga) => boolean> = {
+    'janda dengan anak sekolah': ({ anggota }) =>
+      anggota[0]?.jenis_kelamin === 'P' &&
+      anggota.every((one) => one.hubungan_keluarga !== HUBUNGAN.istri) &&
+      anggota.some((one) => one.hubungan_keluarga === HUBUNGAN.anak && (one.tanggal_lahir ?? '') > '1998'),
+    'lansia tinggal sendiri': ({ anggota }) =>
+      anggota.length === 1 && (anggota[0]?.tanggal_lahir ?? '') < '1966',
+    'kepala keluarga tidak bekerja': ({ anggota }) => anggota[0]?.pekerjaan === 1,
+    'rumah tidak layak, lantai tanah': ({ hunian }) => hunian.lantai_tanah === true,
+  }
+  for (const [reason, isTrue] of Object.entries(fits))
+    assert.equal(given.get(reason)?.every(isTrue), true, reason)
 })
 
 const check = async (options: Partial<UsulanFileOptions>, populasi = families) => {

@@ -1,6 +1,7 @@
 import type { Column } from '../../../core/table/vocabulary/header.ts'
 import { Random, hashText } from '../random.ts'
 import type { SyntheticIndividu, SyntheticKeluarga } from '../population/make-family.ts'
+import { AGED, WIDOWED } from '../population/population-plan.ts'
 
 /** One row of a file of proposals, as text. */
 export type BarisUsulan = Record<Column, string>
@@ -67,15 +68,11 @@ const DOMAINS: Readonly<Record<string, string>> = {
   mengingat: 'lainnya',
   perilaku: 'mental',
 }
-const ALASAN = [
-  'rumah tidak layak, lantai tanah',
-  'kepala keluarga tidak bekerja',
-  'janda dengan anak sekolah',
-  'lansia tinggal sendiri',
-  'penghasilan tidak tetap',
-  'korban PHK',
-  '',
-]
+const OUT_OF_WORK = 1
+const PUPIL = 3
+const DAY_LABOURER = 19
+/** Farmers, fishers, labourers, drivers and traders. */
+const WITHOUT_WAGE = [9, 11, DAY_LABOURER, 20, 81, 84, 88]
 
 /** A family as the village's clerk writes it, one row per person. */
 export function createBarisUsulan(random: Random, keluarga: SyntheticKeluarga): BarisUsulan[] {
@@ -84,10 +81,31 @@ export function createBarisUsulan(random: Random, keluarga: SyntheticKeluarga): 
     no_kk: keluarga.no_kk ?? '',
     kode_desa: tangan.points ? keluarga.kode_desa.replace(/^(..)(..)(..)/, '$1.$2.$3.') : keluarga.kode_desa,
     program_usulan: random.chance(0.7) ? 'BPNT' : '',
-    alasan: random.pick(ALASAN),
+    alasan: random.pick(listReasons(keluarga)),
     sumber_usulan: random.chance(0.06) ? 'warga' : 'musdes',
   }
   return keluarga.anggota.map((anggota) => ({ ...writeOrang(random, anggota, tangan), ...bersama }))
+}
+
+/** The reasons that are true of this family. A clerk may also give none. */
+function listReasons({ anggota: [head, ...others], hunian }: SyntheticKeluarga): string[] {
+  const isAged = (head?.tanggal_lahir ?? AGED) < AGED
+  const work = head?.pekerjaan ?? 0
+  const isWidow = head?.jenis_kelamin === 'P' && head.status_kawin === WIDOWED
+  const reasons = {
+    'rumah tidak layak, lantai tanah': hunian.lantai_tanah === true,
+    'kepala keluarga tidak bekerja': work === OUT_OF_WORK,
+    'janda dengan anak sekolah': isWidow && others.some(isPupilChild),
+    'lansia tinggal sendiri': isAged && others.length === 0,
+    'penghasilan tidak tetap': WITHOUT_WAGE.includes(work),
+    'korban PHK': !isAged && [OUT_OF_WORK, DAY_LABOURER].includes(work),
+    'penghasilan tidak cukup': true,
+  }
+  return [...Object.entries(reasons).flatMap(([reason, isTrue]) => (isTrue ? reason : [])), '']
+}
+
+function isPupilChild({ hubungan_keluarga, pekerjaan }: SyntheticIndividu): boolean {
+  return HUBUNGAN[hubungan_keluarga - 1] === 'anak' && pekerjaan === PUPIL
 }
 
 function writeOrang(
