@@ -1,17 +1,17 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { setImmediate } from 'node:timers/promises'
-import { Reader } from '../../../test/support/browser.ts'
+import { fillQuestions, Reader } from '../../../test/support/browser.ts'
 import { createCase } from '../../../test/support/cases.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
-import { createRegency } from '../../../test/support/regency.ts'
+import { createRegency, DESA } from '../../../test/support/regency.ts'
 import { mainOf } from '../../../test/support/pages/visitor.ts'
 import { createWholeApp } from '../../../test/support/whole-app.ts'
 import { PERAN_PETUGAS } from '../../core/petugas/petugas.ts'
 import { OFFICERS } from '../../demo/simulasi/month/officers.ts'
 import { scenesUntil } from '../../demo/simulasi/month/last-months.ts'
 import { scenesOfMonth } from '../../demo/simulasi/month/month.ts'
-import type { Receipt } from '../../demo/simulasi/month/visitor.ts'
+import { PLAYED_AGENT, type Receipt } from '../../demo/simulasi/month/visitor.ts'
 import { createSetaraApp } from '../server/public-app.ts'
 import { addPetugas } from '../../core/petugas/petugas-command.ts'
 import ID from '../../platform/lib/words/id.json' with { type: 'json' }
@@ -21,11 +21,18 @@ import { demoDoorRoutes, doorOf } from './demo-door.ts'
 import type { DemoNotes } from './demo-notes.ts'
 import { formatTryOuts } from './format-try-outs.ts'
 import { TOUR_STEPS } from '../../platform/web/tour-bar.tsx'
+import { TourGuests } from './tour-guests.ts'
 import { tourRoutes } from './tour-routes.tsx'
 
 const testDb = await createTestDatabase()
 const regency = await createRegency(testDb)
 after(() => testDb.close())
+
+const COMPLAINT = {
+  jenis: { jenis: 'potongan' },
+  tempat: { kode_desa: DESA },
+  cerita: { cerita: 'Bantuan dipotong Rp20.000.' },
+}
 
 for (const purpose of ['nyata', 'latihan'] as const)
   test(`a register created as ${purpose} does not allow signing in without a token, also not by a direct request`, async () => {
@@ -107,9 +114,9 @@ test('who reads English finds the doors described in English, and comes through 
   const { app } = createWholeApp(regency, 'contoh')
   const reader = new Reader(app)
   let front = ''
-  for (const query of ['', '?bagian=peran', '?bagian=tur'])
+  for (const query of ['', '?bagian=peran', '?bagian=tur', '?bagian=pasang'])
     front += mainOf((await reader.get(`/en/coba${query}`)).body)
-  const signs = Object.keys(ID).filter((key) => /^contoh\.(pintu|tur)\./.test(key))
+  const signs = Object.keys(ID).filter((key) => /^contoh\.(pintu|tur|kisah|pasang)\./.test(key))
   for (const key of signs) {
     assert.ok(hasText('en', key) && front.includes(textOf('en', key)), key)
     if (key.endsWith('.kata')) assert.ok(!front.includes(textOf('id', key)), key)
@@ -186,6 +193,7 @@ test('the tour says that a family was paid only when its month has passed, and a
 })
 
 test('while the months are played, the tour says how far they are, and keeps a visitor away from their cases', async () => {
+  const guests = new TourGuests()
   const { app } = createWholeApp(
     regency,
     'contoh',
@@ -193,6 +201,7 @@ test('while the months are played, the tour says how far they are, and keeps a v
     {
       day: () => ({ hari: '2026-10-12', nama: 'adegan.verifikasi', nomor: 18, jumlah: 78 }),
       isPlaying: () => true,
+      guests: () => guests,
       tryOuts: () => [],
     },
   )
@@ -215,7 +224,14 @@ test('while the months are played, the tour says how far they are, and keeps a v
   }
   assert.equal(await isRefused(`verifikasi.${rows[1]?.id}`), true)
   assert.equal(await isRefused(`verifikasi.${rows[0]?.id}`), false, 'their own proposal')
-  assert.equal(await isRefused(''), false, 'not on the tour')
+  assert.equal(await isRefused(''), true, 'not on the tour')
+  const visitor = new Reader(app)
+  const played = new Reader(app, undefined, { 'user-agent': PLAYED_AGENT })
+  for (const one of [visitor, played]) await fillQuestions(one, '/aduan', COMPLAINT)
+  const { rows: sent } = await testDb.owner.query<{ id: string }>(
+    `select perkara_id as id from perkara where jenis = 'pengaduan'`,
+  )
+  assert.deepEqual(sent.map(({ id }) => guests.cases.has(id)).toSorted(), [false, true], 'only the visitor’s')
   await app.close()
 })
 

@@ -26,6 +26,7 @@ import {
   LOCAL_OFFICERS,
   nameIn,
   OFFICERS,
+  SECOND_PUSDATIN,
   signIn,
 } from '../../demo/simulasi/month/officers.ts'
 import type { Saga, Stage } from '../../demo/simulasi/month/stage.ts'
@@ -179,7 +180,7 @@ async function playOn(
 ): Promise<DemoNotes> {
   const { kode_kabkota, periode, files = contoh.fileList } = plan
   const clock = await openDemoClock(setara, guests)
-  const backstage = openBackstage(setara, (perkara_id) => guests.proposals.has(perkara_id))
+  const backstage = openBackstage(setara, (perkara_id) => guests.cases.has(perkara_id))
   try {
     const notes = begun.notes ?? (await beginNotes(setara, clock, address, plan))
     const stage: Stage = {
@@ -223,7 +224,7 @@ async function playOn(
 }
 
 async function appointLocal(setara: Setara, kode_desa: string | undefined, periode: string): Promise<void> {
-  for (const { nama, peran, digits } of LOCAL_OFFICERS)
+  for (const { nama, peran, digits } of [...LOCAL_OFFICERS, SECOND_PUSDATIN])
     if (kode_desa && (await findPetugas(setara.db, nama)).length === 0)
       await addPetugas(setara, {
         nama,

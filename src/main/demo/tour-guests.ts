@@ -3,10 +3,10 @@ import { setTimeout as sleep } from 'node:timers/promises'
 /** A request that hangs must not hold up the months for good. */
 const PATIENCE_MS = 30_000
 
-/** The visitors who take the tour while the months are played. */
+/** The visitors who come while the months are played. */
 export class TourGuests {
-  /** Their proposals, which the playing officers leave alone. */
-  readonly proposals: Set<string> = new Set()
+  /** The cases that they have begun, which the playing officers leave alone. */
+  readonly cases: Set<string> = new Set()
   readonly #requests: Set<Promise<unknown>> = new Set()
   #moving: Promise<unknown> = Promise.resolve()
 

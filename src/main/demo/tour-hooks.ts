@@ -5,8 +5,9 @@ import { readCookie, setCookie } from '../../platform/http/cookie.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { TOUR_COOKIE, type TourStep } from '../../platform/web/tour-bar.tsx'
 import { readFormCookie } from '../../channels/citizen/form/cookie.ts'
-import { findDrafts } from '../../channels/citizen/form/draft-store.ts'
+import { findDrafts, FORM_KINDS, type FormKind } from '../../channels/citizen/form/draft-store.ts'
 import { NOWHERE } from '../../channels/citizen/form/form.ts'
+import { PLAYED_AGENT } from '../../demo/simulasi/month/visitor.ts'
 import type { Setara } from '../assembly/setara.ts'
 import type { DemoState } from './demo-door.ts'
 import { findOwn } from './tour.ts'
@@ -15,21 +16,23 @@ import { findOwn } from './tour.ts'
 const OFFICE_FORM = /^\/petugas\/(?!masuk|keluar$|peran$|cari$)/
 
 /**
- * Notes which proposal a visitor on the tour sends, and keeps the visitor and the months that are still played out of
- * each other's way. Problem contoh.dimainkan: the visitor sends an officer's form about something else meanwhile.
+ * Notes which proposal a visitor on the tour sends, and keeps every visitor and the months that are still played out of
+ * each other's way. Problem contoh.dimainkan: a visitor sends an officer's form meanwhile, and not about their proposal.
  */
 export function addTourHooks(app: FastifyInstance, setara: Setara, demo: DemoState): void {
   app.addHook('onRequest', async (request, reply) => {
-    const cookie = readCookie(request, TOUR_COOKIE)
-    if (cookie === '') return
+    // the played officers have tokens
+    if (request.headers.authorization || request.headers['user-agent'] === PLAYED_AGENT) return
     await demo.guests?.()?.admit(Promise.allSettled([finished(reply.raw)]))
     if (request.method !== 'POST') return
     const route = request.routeOptions.url ?? ''
-    if (cookie.startsWith('usul.') && route.endsWith('/usul/kirim')) {
+    const form = FORM_KINDS.find((one) => route.endsWith(`/${one}/kirim`))
+    if (form) {
       // A case gets the id of its form, so it is reserved before any officer can see it.
-      const perkara_id = await findFormId(setara, request)
-      demo.guests?.()?.proposals.add(perkara_id)
-      keepStep(request, reply, 'usul', perkara_id)
+      const perkara_id = await findFormId(setara, request, form)
+      demo.guests?.()?.cases.add(perkara_id)
+      if (form === 'usul' && readCookie(request, TOUR_COOKIE).startsWith('usul.'))
+        keepStep(request, reply, 'usul', perkara_id)
     } else if (demo.isPlaying?.() && OFFICE_FORM.test(route) && !(await isAboutOwn(setara, request)))
       throw new Problem('contoh.dimainkan')
   })
@@ -49,10 +52,10 @@ export function keepStep(
   setCookie(request, reply, [TOUR_COOKIE, `${step}.${perkara_id}`], { site: 'Lax' })
 }
 
-async function findFormId(setara: Setara, request: FastifyRequest): Promise<string> {
-  const code = readFormCookie(request, 'usul')
+async function findFormId(setara: Setara, request: FastifyRequest, form: FormKind): Promise<string> {
+  const code = readFormCookie(request, form)
   if (code === null) return ''
-  const [draft] = await runAct(setara, NOWHERE, (act) => findDrafts(act, 'usul', [code]))
+  const [draft] = await runAct(setara, NOWHERE, (act) => findDrafts(act, form, [code]))
   return draft?.id ?? ''
 }
 

@@ -50,7 +50,7 @@ export interface Backstage {
   listLetters(token: string, cetakan_id: string): Promise<string[]>
   listUnranked(token: string): Promise<{ individu_id: string; tenggat: string }[]>
   listOffers(token: string): Promise<{ cacah_id: string; kode_desa: string; nama_kepala: string }[]>
-  /** The case belongs to a visitor on the tour, so the officers leave it alone. */
+  /** The case belongs to a visitor, so the officers leave it alone. */
   isReserved(perkara_id: string): boolean
 }
 

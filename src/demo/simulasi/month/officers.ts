@@ -40,6 +40,24 @@ export const LOCAL_OFFICERS = [
   { nama: 'Dadang Supriatna', peran: 'camat', digits: 6 },
 ] as const
 
+/** An appeal against the ministry needs two of its officers. The second has no part in the play. */
+export const SECOND_PUSDATIN = { nama: 'Hendra Gunawan', peran: 'pusdatin', digits: 0 } as const
+
+/** As whom a visitor can go on where one officer is not enough. Who decides comes before who gives an opinion. */
+export const COLLEAGUES = [
+  OFFICERS.kepala,
+  OFFICERS.kepala_lain,
+  OFFICERS.verifikator,
+  OFFICERS.verifikator_lain,
+  OFFICERS.lapangan,
+  OFFICERS.lapangan_lain,
+  ...LOCAL_OFFICERS,
+  OFFICERS.pusdatin,
+  SECOND_PUSDATIN,
+  OFFICERS.menteri,
+] as const
+export type Colleague = (typeof COLLEAGUES)[number]
+
 /** These can appoint the others. In a new installation they are created on the command line. */
 export const FIRST = ['admin', 'pusdatin'] as const satisfies readonly OfficerName[]
 /** The length of the code of the region where these roles work; the ministry appoints them. */

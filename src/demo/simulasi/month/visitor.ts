@@ -9,6 +9,9 @@ export interface Receipt {
   pin: string
 }
 
+/** The browser of the played citizens, by which the demo tells them from its visitors. */
+export const PLAYED_AGENT = 'setara-contoh'
+
 /** A citizen on the public pages: keeps cookies, follows links, sends forms. No script, no account. */
 export class Visitor {
   readonly #address: string
@@ -78,7 +81,7 @@ export class Visitor {
     const response = await fetch(`${this.#address}${path}`, {
       ...init,
       redirect: 'manual',
-      headers: { accept: 'text/html', origin: this.#address, cookie },
+      headers: { accept: 'text/html', origin: this.#address, cookie, 'user-agent': PLAYED_AGENT },
     })
     for (const one of response.headers.getSetCookie()) {
       const [name = '', value = ''] = one.split(';')[0]?.split('=') ?? []
