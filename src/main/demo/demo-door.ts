@@ -12,7 +12,7 @@ import { PERAN_PETUGAS, type PeranPetugas } from '../../core/petugas/petugas.ts'
 import { tokenPetugas } from '../../core/petugas/petugas-command.ts'
 import { startSession } from '../../core/petugas/session-store.ts'
 import { setSession } from '../../fieldwork/pendamping/pendamping-routes.tsx'
-import { LOCAL_OFFICERS, OFFICERS } from '../../demo/simulasi/month/officers.ts'
+import { COLLEAGUES, LOCAL_OFFICERS, OFFICERS } from '../../demo/simulasi/month/officers.ts'
 import type { Saga, TryOut } from '../../demo/simulasi/month/stage.ts'
 import type { Setara } from '../assembly/setara.ts'
 import { openPendamping } from './demo-pendamping.ts'
@@ -49,13 +49,18 @@ export function isPreparing(demo: DemoState): boolean {
   return demo.isPlaying?.() === true && demo.day() === null
 }
 
-/** The path that signs in as the demo's officer with this role, and opens a page of the officers (`ke`). */
-export const doorOf = (peran: string, ke = '') => `/coba/${peran}${ke && `?${new URLSearchParams({ ke })}`}`
+/** The path that signs in as the demo's officer with this role, or as a colleague (`nama`), and opens an officers' page (`ke`). */
+export function doorOf(peran: string, ke = '', nama = ''): string {
+  return `/coba/${peran}${ke && `?${new URLSearchParams({ ke, ...(nama && { nama }) })}`}`
+}
 export const tourDoorOf = (step: string) => doorOf(`tur/${step}`)
 
 const schema = {
   params: Type.Object({ peran: Type.Enum([...PERAN_PETUGAS]) }),
-  querystring: Type.Object({ ke: Type.Optional(Type.String({ pattern: '^/petugas/[a-z0-9/?=-]+$' })) }),
+  querystring: Type.Object({
+    ke: Type.Optional(Type.String({ pattern: '^/petugas/[a-z0-9/?=#_-]+$' })),
+    nama: Type.Optional(Type.Enum(COLLEAGUES.map(({ nama }) => nama))),
+  }),
 }
 /** Long, because the demo clock jumps by weeks. */
 const TOKEN_DAYS = 366
@@ -77,7 +82,11 @@ export function demoDoorRoutes(setara: Setara): (app: FastifyInstance) => void {
     const routes = app.withTypeProvider<TypeBoxTypeProvider>()
     for (const bahasa of DEMO_BAHASA) {
       routes.get(addressOf(bahasa, doorOf(':peran')), { schema }, async (request, reply) => {
-        await signInAs(setara, request, reply, { peran: request.params.peran, bahasa })
+        await signInAs(setara, request, reply, {
+          peran: request.params.peran,
+          bahasa,
+          nama: request.query.nama,
+        })
         return sendAnswer(reply, redirectAnswer(request.query.ke ?? '/petugas'))
       })
       routes.get(addressOf(bahasa, doorOf('pendamping')), async (request, reply) => {
@@ -92,13 +101,13 @@ export async function signInAs(
   setara: Setara,
   request: FastifyRequest,
   reply: FastifyReply,
-  { peran, bahasa }: { peran: PeranPetugas; bahasa: OfficeBahasa },
+  { peran, bahasa, nama }: { peran: PeranPetugas; bahasa: OfficeBahasa; nama?: string | undefined },
 ): Promise<void> {
   const local = LOCAL_OFFICERS.find((one) => one.peran === peran)
   // a demo that an earlier version played has none
   const isAppointed = local && (await findPetugas(setara.db, local.nama)).length > 0
   const officer = isAppointed ? local : Object.values(OFFICERS).find((one) => one.peran === peran)
-  const token = await tokenPetugas(setara, officer?.nama ?? '', TOKEN_DAYS).catch(refuseEarly)
+  const token = await tokenPetugas(setara, nama ?? officer?.nama ?? '', TOKEN_DAYS).catch(refuseEarly)
   const begun = await startSession(setara.db, token)
   if (!begun) throw new Problem('contoh.disiapkan')
   setSessionCookie(request, reply, begun.session)

@@ -16,6 +16,7 @@ import type { Receipt } from '../../demo/simulasi/month/visitor.ts'
 import type { Setara } from '../assembly/setara.ts'
 import { DEMO_BAHASA, type DemoState, isPreparing, refuseReal, signInAs, tourDoorOf } from './demo-door.ts'
 import { CaseForm, PlayProgress } from './demo-page.tsx'
+import { offerSecondOfficer } from './second-officer.tsx'
 import { addTourHooks, keepStep, readOwn } from './tour-hooks.ts'
 import { findOwn, findStop, MONTH_PAGE } from './tour.ts'
 
@@ -36,6 +37,7 @@ export function tourRoutes(setara: Setara, demo: DemoState): (app: FastifyInstan
   const tour = new Tour(setara, demo)
   return (app) => {
     addTourHooks(app, setara, demo)
+    offerSecondOfficer(app, setara)
     const routes = app.withTypeProvider<TypeBoxTypeProvider>()
     for (const bahasa of DEMO_BAHASA) {
       routes.get(addressOf(bahasa, tourDoorOf(':langkah')), { schema }, (request, reply) =>
