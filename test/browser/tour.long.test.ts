@@ -4,7 +4,7 @@ import { after, before, test } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { FastifyInstance } from 'fastify'
 import { type DemoState, doorOf } from '../../src/main/demo/demo-door.ts'
-import { previousPeriode } from '../../src/core/periode/wib.ts'
+import { endOfDate, previousPeriode } from '../../src/core/periode/wib.ts'
 import { PERAN_PETUGAS } from '../../src/core/petugas/petugas.ts'
 import { type Demo, startDemo } from '../../src/main/demo/demo.ts'
 import type { DemoNotes } from '../../src/main/demo/demo-notes.ts'
@@ -35,6 +35,10 @@ import { findSignedIn } from '../../src/core/petugas/session-store.ts'
 import { runAct } from '../../src/platform/audit/act.ts'
 import { readMatters } from '../../src/administration/tugas/matters.ts'
 import { listInbox, listLate } from '../../src/administration/tugas/inbox.ts'
+import { listLateWork } from '../../src/administration/tugas/late-work.ts'
+import { findActor, findPetugas } from '../../src/core/petugas/petugas-store.ts'
+import { LOCAL_OFFICERS, OFFICERS } from '../../src/demo/simulasi/month/officers.ts'
+import { addDays } from '../../src/platform/lib/date.ts'
 import { DECLARED } from '../../src/main/assembly/features.ts'
 import { isUrbanVillage } from '../../src/core/export/letterhead.ts'
 import { loadWilayah } from '../../src/core/wilayah/wilayah.ts'
@@ -451,6 +455,30 @@ test('the office copes: each inbox is short, little is late, and citizens have w
       if (name === 'verifikator') assert.equal(matters.filter((one) => one.name === 'pesan').length, 3)
     })
   }
+})
+
+test('no officer has anything that is more than two days late, to do or to supervise', async () => {
+  const overdue: string[] = []
+  for (const { nama } of [...Object.values(OFFICERS), ...LOCAL_OFFICERS]) {
+    const [officer] = await findPetugas(whole.db, nama)
+    await runAct(whole, await findActor(whole.db, officer?.petugas_id ?? ''), async (act) => {
+      const limit = endOfDate(addDays(TODAY, -2))
+      for (const { text, due } of [
+        ...(await readMatters(act, DECLARED)),
+        ...(await listLateWork(act, DECLARED)),
+      ])
+        if (due && due < limit) overdue.push(`${nama}: ${text}, ${due.toISOString()}`)
+    })
+  }
+  assert.deepEqual([...new Set(overdue)], [])
+})
+
+test('an objection and an appeal wait for the verifier as whom a visitor enters', async () => {
+  for (const jenis of ['sanggahan', 'keberatan'])
+    assert.match(
+      (await open('verifikator', `/petugas/tugas?jenis=${jenis}`)).body,
+      /href="\/petugas\/kasus\//,
+    )
 })
 
 test('the operator’s home is a village’s, the camat’s its district’s, and the head’s has rupiah', async () => {

@@ -10,6 +10,7 @@ export interface WaitingCase {
 /** An item of an officer's inbox. */
 export interface WaitingItem {
   href: string
+  due: Date | null
   individu_id?: string | null
   kode_desa?: string | null
 }

@@ -11,7 +11,7 @@ import { neighbourOf } from './officers.ts'
 import type { Saga } from './stage.ts'
 import { askMore, holdMeetings, sendFiles } from './village.ts'
 import { Visitor } from './visitor.ts'
-import { addFotos, proposeRefusal, visitEach } from './visits.ts'
+import { addFotos, proposeRefusal, refuseUsulan, visitEach } from './visits.ts'
 
 // The last days before today leave work of a normal day for every role, most of it in time.
 
@@ -62,14 +62,22 @@ export async function visitMost(saga: Saga): Promise<void> {
   await visitAll(saga, leaveSome(await saga.team.lapangan.list('usulan', 'daftar_akhir'), 8))
 }
 
-/** A colleague has begun: some are ready for the letter, and two refusals wait for the second officer. */
+/** A colleague has begun: some are ready for the letter, two refusals wait for the second officer, and one is contested. */
 export async function verifySome(saga: Saga): Promise<void> {
   const { verifikator_lain } = saga.team
   const cases = await verifikator_lain.list('usulan', 'terverifikasi_lapangan')
-  const [first, second, ...others] = cases.slice(0, Math.floor(cases.length / 3))
+  const [first, second, third, ...others] = cases.slice(0, Math.floor(cases.length / 3))
   if (first) await proposeRefusal(verifikator_lain, first.perkara_id, 'mampu')
   if (second) await proposeRefusal(verifikator_lain, second.perkara_id, 'ganda')
   await verifikator_lain.takeAll('usulan', 'verifyUsulan', others)
+  if (!third) return
+  const team = { ...saga.team, verifikator: verifikator_lain }
+  await refuseUsulan({ ...saga, team }, [{ perkara_id: third.perkara_id, alasan: 'mampu' }])
+  await verifikator_lain.take(uuidFrom('month', 'keberatan', third.perkara_id), 'submitKeberatan', {
+    akar_id: third.perkara_id,
+    kanal: 'kertas',
+    isi: 'Penghasilan keluarga kami tidak cukup untuk makan sebulan. Mohon diperiksa lagi.',
+  })
 }
 
 async function visitAll(saga: Saga, cases: readonly WaitingCase[]): Promise<void> {

@@ -152,8 +152,8 @@ function lastDays(today: string): readonly Scene<Saga>[] {
     [ago(7), '09:00', 'adegan.suratKementerian', signForMinistry],
     [ago(7), '14:00', 'adegan.kebijakan', reportToBoard],
     [ago(7), '14:00', '', planYear],
-    [ago(6), '09:00', 'adegan.berkasTerbaru', sendLatest],
     [ago(6), '09:00', '', openNarrowing],
+    [ago(5), '08:00', 'adegan.berkasTerbaru', sendLatest],
     [ago(5), '09:00', 'adegan.daftarAwal', listMost],
     [ago(4), '09:00', 'adegan.musyawarahDesa', meetInMostVillages],
     [

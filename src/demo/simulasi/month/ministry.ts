@@ -65,14 +65,17 @@ async function readNik({ team }: Stage, perkara_id: string): Promise<string> {
  * `left` are left for the visitors of the demo.
  */
 export async function interviewSample({ team, habits }: Stage, left: number): Promise<void> {
-  const cases = await team.university.list('usulan', 'qa')
-  const interviews = cases.slice(0, cases.length - left).map(({ perkara_id, kode_desa }, at) => ({
-    perkara_id,
-    ke: at === 0 ? 'perlu_verifikasi_ulang' : 'lolos',
-    bukti: 'Wawancara ulang oleh mahasiswa.',
-    kriteria: answerAgain({ perkara_id, kode_desa }, habits.agrees),
-  }))
-  await team.university.takeEach('recordQa', interviews)
+  // A doubt about last month's case repeats that step and changes nothing, so the case then passes with the others.
+  for (const [ke, most] of Object.entries({ perlu_verifikasi_ulang: 1, lolos: Infinity })) {
+    const cases = await team.university.list('usulan', 'qa')
+    const interviews = cases.slice(0, Math.min(most, cases.length - left)).map((one) => ({
+      perkara_id: one.perkara_id,
+      ke,
+      bukti: 'Wawancara ulang oleh mahasiswa.',
+      kriteria: answerAgain(one, habits.agrees),
+    }))
+    await team.university.takeEach('recordQa', interviews)
+  }
 }
 
 /** What the officer noted at the visit, but for some answers. */

@@ -5,6 +5,7 @@ import type { Known } from '../cast.ts'
 import { idOfAct, MonthBroken, type Officer } from './client.ts'
 import type { Scene } from './month.ts'
 import { sendPayments } from './payments.ts'
+import { listOverdue } from './routine/overdue.ts'
 import type { Saga } from './stage.ts'
 
 // Two programmes that are made by form: the regency's aid for the elderly, by bank, and a village's BLT, in cash.
@@ -44,6 +45,7 @@ export function ownAid(first: string, today: string): readonly Scene<Saga>[] {
     [`${second}-28`, '16:00', '', inRegency(paySecondRound)],
     [`${second}-28`, '16:00', '', inVillage((saga, own) => handOver(saga, own, 2))],
     [today, '00:10', 'adegan.penerimaDiganti', inRegency(replaceDead)],
+    [today, '00:10', '', inVillage(openLastRound)],
     ...(today.slice(0, 4) > first.slice(0, 4) ? [[today, '00:10', '', beginYear] as const] : []),
   ]
 }
@@ -240,6 +242,13 @@ async function decreeVillagers(saga: Saga, own: Own): Promise<void> {
   const calon_dipilih = villagers.map(({ individu_id }) => individu_id)
   await take([own.pair[0]], own, ['addPenerima'], { calon_dipilih })
   await decree(saga, own, `${isUrban ? 'SK Lurah' : 'Perkades'} Contoh 141/1`, { tanggal_musdes: saga.hari })
+}
+
+/** The visitor opens it while that is in time, and hands it over in any case. */
+async function openLastRound(saga: Saga, own: Own): Promise<void> {
+  const [operator] = own.pair
+  if ((await listOverdue(saga, operator, 'buka_tahap_desa')).length > 0)
+    await take([operator], own, ['openTahapDesa', ROUNDS], { nomor_tahap: ROUNDS })
 }
 
 /** The operator opens a round, prints its sheet and ticks off the cash. After the first round one family does not come. */

@@ -133,7 +133,7 @@ export async function verify(stage: Stage): Promise<void> {
       stage.fates.delete(perkara_id)
     }
   }
-  await refuse(stage, refused)
+  await refuseUsulan(stage, refused)
 }
 
 /** Another officer visits whom the university has found in doubt. */
@@ -161,7 +161,7 @@ interface Refused {
   alasan: AlasanTidakLayak
 }
 
-async function refuse(stage: Stage, cases: readonly Refused[]): Promise<void> {
+export async function refuseUsulan(stage: Stage, cases: readonly Refused[]): Promise<void> {
   for (const { perkara_id, alasan } of cases) if (alasan === 'meninggal') await reportDeath(stage, perkara_id)
   const say = (ke: string): Said[] =>
     cases.map(({ perkara_id, alasan }) => ({ perkara_id, ke, ...describeRefusal(alasan) }))

@@ -2,8 +2,10 @@ import { NATIONAL_PROGRAMS } from '../../../../core/aturan/daerah.ts'
 import { hashText, Random } from '../../random.ts'
 import { forEachCase, type Officer, type WaitingItem } from '../client.ts'
 import type { Saga, Stage } from '../stage.ts'
+import { catchUp, isOverdue } from './overdue.ts'
 
-// Officers work off what their own inboxes show, the earliest deadline first. The last items of a kind stay for the visitor.
+// Officers work off what their own inboxes show, the earliest deadline first. The last items of a kind stay for the visitor,
+// unless they are overdue.
 
 const LEFT = 2
 const BUKTI = 'Dicocokkan dengan KK dan KTP.'
@@ -25,18 +27,29 @@ export async function doUrgent({ team, hari }: Stage): Promise<void> {
 }
 
 export async function clearDesks(saga: Saga): Promise<void> {
-  await decideDifferences(saga.team.verifikator_lain)
+  await catchUp(saga)
+  await decideDifferences(saga, saga.team.verifikator_lain)
   await answerFindings(saga)
   await rankNewcomers(saga)
   await saga.waitForJobs?.()
-  await confirmNotes(saga.team.kepala, 'catatan_kepala_opd')
-  await confirmNotes(saga.team.verifikator, 'catatan_verifikator')
+  await confirmNotes(saga, saga.team.kepala, 'catatan_kepala_opd')
+  await confirmNotes(saga, saga.team.verifikator, 'catatan_verifikator')
   await saga.waitForJobs?.()
 }
 
+async function listTaken(
+  stage: Stage,
+  officer: Officer,
+  source: string,
+  left = LEFT,
+): Promise<WaitingItem[]> {
+  const items = await officer.listWork(source)
+  return items.filter(({ due }, at) => at < items.length - left || isOverdue(stage, due))
+}
+
 /** The demo's files differ from the register by their typing errors, so the register stands. */
-async function decideDifferences(officer: Officer): Promise<void> {
-  for (const item of (await officer.listWork('beda_kolom')).slice(0, -1)) {
+async function decideDifferences(stage: Stage, officer: Officer): Promise<void> {
+  for (const item of await listTaken(stage, officer, 'beda_kolom', 1)) {
     const form = (await officer.download(item.href)).toString()
     const kumpulan_id = readQuery(item, 'kumpulan_id')
     await officer.act('beda', 'decideKolom', kumpulan_id, {
@@ -46,7 +59,7 @@ async function decideDifferences(officer: Officer): Promise<void> {
       bukti: BUKTI,
     })
   }
-  for (const item of (await officer.listWork('beda')).slice(0, -LEFT)) {
+  for (const item of await listTaken(stage, officer, 'beda')) {
     const id = readQuery(item, 'cari')
     await officer.act('beda', 'decideBeda', id, {
       beda_dipilih: [id],
@@ -57,11 +70,11 @@ async function decideDifferences(officer: Officer): Promise<void> {
 }
 
 /** Those of the regency's own aid stay open: the tour shows them. */
-async function answerFindings({ team }: Stage): Promise<void> {
-  const { verifikator_lain: first, kepala } = team
+async function answerFindings(stage: Stage): Promise<void> {
+  const { verifikator_lain: first, kepala } = stage.team
   const items = [
     ...(await first.listWork('temuan_bayar')),
-    ...(await first.listWork('tanya_penyalur')).slice(0, -1),
+    ...(await listTaken(stage, first, 'tanya_penyalur', 1)),
   ]
   for (const item of new Map(items.map((one) => [one.href, one])).values()) {
     const program = NATIONAL_PROGRAMS.find((one) => item.href.includes(`/${one}/temuan`))
@@ -90,10 +103,8 @@ async function rankNewcomers({ team: { pusdatin }, hari }: Stage): Promise<void>
   )
 }
 
-async function confirmNotes(officer: Officer, source: string): Promise<void> {
-  const catatan_dipilih = (await officer.listWork(source))
-    .slice(0, -LEFT)
-    .map((item) => readQuery(item, 'cari'))
+async function confirmNotes(stage: Stage, officer: Officer, source: string): Promise<void> {
+  const catatan_dipilih = (await listTaken(stage, officer, source)).map((item) => readQuery(item, 'cari'))
   if (catatan_dipilih.length > 0)
     await officer.act('catatan_bantuan', 'confirmCatatan', catatan_dipilih.join(), { catatan_dipilih })
 }
