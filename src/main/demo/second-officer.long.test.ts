@@ -83,9 +83,9 @@ test('a visitor of the demo is offered each further officer that a matter needs'
     await guest.goOnAs(OFFICERS.kepala)
     await guest.take(akar_id, 'confirmTidakLayak.tidak_layak', WELL_OFF)
     const perkara_id = randomUUID()
-    const appeal = { perkara_id, peristiwa_id: randomUUID(), akar_id, isi: 'Mobil itu milik tamu.' }
+    const keberatan = { perkara_id, peristiwa_id: randomUUID(), akar_id, isi: 'Mobil itu milik tamu.' }
     await act(regency, 'rina', (own) =>
-      submitKeberatan.take(own, [{ ...appeal, ke: 'diajukan', kanal: 'loket' }]),
+      submitKeberatan.take(own, [{ ...keberatan, ke: 'diajukan', kanal: 'loket' }]),
     )
     await guest.open(doorOf('verifikator', `/petugas/kasus/${perkara_id}`))
     await guest.goOnAs(OFFICERS.verifikator_lain)
