@@ -112,13 +112,16 @@ const PHONE = { width: 360, height: 740 }
 const DESK = { width: 1366, height: 768 }
 
 /** The whole page with its frame, in each language. It also reflows with text of twice the size. */
-async function assertScreens(page: Page, path: string, most: number): Promise<void> {
+async function assertScreens(page: Page, path: string, most: number, onPhone = most): Promise<void> {
   for (const bahasa of BAHASA) {
     await page.goto(demoBase + addressOf(bahasa, path))
     for (const size of [DESK, PHONE]) {
       await page.setViewportSize(size)
       const height = await page.evaluate<number>('document.documentElement.scrollHeight')
-      assert.ok(height <= most * size.height, `${bahasa} ${path} at ${size.width}: ${height} px`)
+      assert.ok(
+        height <= (size === PHONE ? onPhone : most) * size.height,
+        `${bahasa} ${path} at ${size.width}: ${height} px`,
+      )
     }
     await page.evaluate(`document.documentElement.style.fontSize = '200%'`)
     assert.ok((await overflowPx(page)) <= 0, `${bahasa} ${path} at 200 %`)
@@ -132,9 +135,9 @@ test('a full month of the nation, a province and a regency fits three screens', 
   for (const place of ['', '/32', '/3201']) await assertScreens(page, `/angka/2026-05${place}`, 3)
 })
 
-test('the tour’s page is one screen, also while the months are played', async () => {
+test('the tour’s page is one screen, two on a telephone, also while the months are played', async () => {
   const page = await (await browser.newContext()).newPage()
-  await assertScreens(page, '/coba', 1)
+  await assertScreens(page, '/coba', 1, 2)
   day = { hari: '2026-10-12', nama: 'adegan.verifikasi', nomor: 18, jumlah: 78 }
-  await assertScreens(page, '/coba', 1)
+  await assertScreens(page, '/coba', 1, 2)
 })

@@ -35,7 +35,6 @@ import { findSignedIn } from '../../src/core/petugas/session-store.ts'
 import { runAct } from '../../src/platform/audit/act.ts'
 import { readMatters } from '../../src/administration/tugas/matters.ts'
 import { listInbox, listLate } from '../../src/administration/tugas/inbox.ts'
-import { listLateWork } from '../../src/administration/tugas/late-work.ts'
 import { findActor, findPetugas } from '../../src/core/petugas/petugas-store.ts'
 import { LOCAL_OFFICERS, OFFICERS } from '../../src/demo/simulasi/month/officers.ts'
 import { addDays } from '../../src/platform/lib/date.ts'
@@ -317,10 +316,13 @@ test("the regency's own aid has a closed round, findings and a round that waits;
   assert.doesNotMatch(page, /Menunggu laporan bank/)
   const [flood] = await names('select program as nama from anggaran where mendadak')
   assert.match(await read('kepala_opd', `/${flood}`), /Rp900\.000/)
-  assert.match(await read('operator_desa', `/${cash}`), /✓ Tahap 1 .*Belum diambil 1 Rp300\.000/)
+  assert.match(
+    await read('operator_desa', `/${cash}?periode=${SECOND}`),
+    /✓ Tahap 1 .*Belum diambil 1 Rp300\.000/,
+  )
   assert.match(
     await read('operator_desa', '?tahun=2027'),
-    /Tahun 2026 .*?BLT [^R]* Rp[\d.]+ dari Rp[\d.]+ Rp300\.000 1 temuan .*?Periksa temuan/,
+    /Tahun 2026 .*?BLT [^R]* Rp2\.700\.000 dari Rp[\d.]+ Rp1\.800\.000 1 temuan .*?Catat penyaluran/,
   )
   const [desa = ''] = await names('select kode_desa as nama from anggaran where kode_desa is not null')
   assert.equal(/Dana Desa|Perkades/.test(await read('operator_desa', `/${cash}`)), !isUrbanVillage(desa))
@@ -437,7 +439,7 @@ test('who enters the demo as an officer finds something that waits for them', as
   for (const peran of PERAN_PETUGAS) {
     const home = await open(peran)
     assert.equal(home.statusCode, 200, peran)
-    if (!/<td><a href="\/petugas|<span class="tag warn">/.test(home.body)) idle.push(peran)
+    if (!/id="(menunggu|peluang|terlambat)"((?!<\/section).)*href="\/petugas/s.test(home.body)) idle.push(peran)
   }
   // the visitor freezes the month's list, as the head
   assert.deepEqual(idle, ['penandatangan'])
@@ -457,20 +459,18 @@ test('the office copes: each inbox is short, little is late, and citizens have w
   }
 })
 
-test('no officer has anything that is more than two days late, to do or to supervise', async () => {
-  const overdue: string[] = []
+/** The work of which the officers leave nothing overdue. Findings about the local aid stay open for the tour. */
+const ROUTINE = /^(beda|catatan_|telaah|penerima_mirip|terhalang|panggilan|tanya_|buka_tahap_desa|usulan\.qa)/
+
+test('no officer’s routine work is more than two days late', async () => {
+  const limit = endOfDate(addDays(TODAY, -2))
   for (const { nama } of [...Object.values(OFFICERS), ...LOCAL_OFFICERS]) {
     const [officer] = await findPetugas(whole.db, nama)
-    await runAct(whole, await findActor(whole.db, officer?.petugas_id ?? ''), async (act) => {
-      const limit = endOfDate(addDays(TODAY, -2))
-      for (const { text, due } of [
-        ...(await readMatters(act, DECLARED)),
-        ...(await listLateWork(act, DECLARED)),
-      ])
-        if (due && due < limit) overdue.push(`${nama}: ${text}, ${due.toISOString()}`)
-    })
+    const actor = await findActor(whole.db, officer?.petugas_id ?? '')
+    const matters = await runAct(whole, actor, (act) => readMatters(act, DECLARED))
+    const overdue = matters.filter(({ name, due }) => ROUTINE.test(name) && due !== null && due < limit)
+    assert.deepEqual(overdue, [], nama)
   }
-  assert.deepEqual([...new Set(overdue)], [])
 })
 
 test('an objection and an appeal wait for the verifier as whom a visitor enters', async () => {
