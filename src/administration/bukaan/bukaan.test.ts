@@ -59,7 +59,7 @@ test('an officer looks up people until the hour’s budget is used up; a reason 
 })
 
 test('the data protection officer sees who opened too many and why, and says what it was', async () => {
-  assert.match(await read('intan', '/petugas'), /Periksa petugas yang membuka data banyak orang 1 /)
+  assert.match(await read('intan', '/petugas'), /Periksa petugas yang membuka data banyak orang · 1 /)
   assert.match(
     await read('intan', '/petugas/bukaan'),
     /rina operator desa 10 November 2026, 09.00 2000 .*Banyak warga/,

@@ -77,7 +77,7 @@ test('a finding waits for the head with a date, is late after it, and is closed 
   const answer = String((await lookUp(nomorSementara(individu_id))).headers.location)
   const found = await follow('intan', answer, 'recordTemuanBukaan')
   await send('intan', `${TASKS}/recordTemuanBukaan`, { ...found, temuan_bukaan: 'tanpa_tugas' })
-  assert.match(await read('hendra', '/petugas'), /temuan pelindungan data 1 /)
+  assert.match(await read('hendra', '/petugas'), /temuan pelindungan data · 1 /)
   assert.match(
     await read('hendra', TASKS),
     /rina Dibuka tanpa keperluan tugas 10 November 2026: lihat orangnya kepala dinas sosial 17 November 2026 Tutup temuan/,

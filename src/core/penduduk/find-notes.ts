@@ -195,3 +195,21 @@ export async function findImportsWithWaitingAid(
       and ${inRegency(tx, 'c')}`.execute(tx)
   return rows
 }
+
+interface NoteSource {
+  catatan_id: string
+  bundel_id: string
+  /** Where its deciles come from; null if it changes none. */
+  sumber: string | null
+}
+
+export async function findNoteSources(
+  { tx }: Pick<Act, 'tx'>,
+  ids: readonly string[],
+): Promise<NoteSource[]> {
+  const { rows } = await sql<NoteSource>`
+    select c.catatan_id, c.bundel_id, (select min(u.sumber_desil) from ubahan u
+      where u.catatan_id = c.catatan_id and u.kode_kabkota = c.kode_kabkota and ${inRegency(tx, 'u')}) as sumber
+    from catatan_bantuan c where c.catatan_id = any (${ids}::uuid[]) and ${inRegency(tx, 'c')}`.execute(tx)
+  return rows
+}

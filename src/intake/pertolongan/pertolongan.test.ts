@@ -53,7 +53,7 @@ const watch = () => watchPertolongan(regency.setara, actor('sistem'))
 test('danger stands first on the home page and the list, and no village or table shows its words', async () => {
   await askForHelp(regency, 'minta ditelepon', { telepon: '62800000902' })
   await askForHelp(regency, 'dipukuli suami <b>', { bahaya: ['violence'] })
-  assert.match(await pageOf('budi', '/petugas'), /Hubungi warga dalam bahaya.{0,80}sekarang/)
+  assert.match(await pageOf('budi', '/petugas'), /Hubungi warga dalam bahaya.{0,120}sekarang/)
   const list = await pageOf('budi')
   assert.match(list, /Kekerasan.*dipukuli suami &lt;b>.*minta ditelepon.*tel:\+62800000900.*Pondok Rajeg/s)
   for (const nama of ['rina', 'darma', 'asep', 'agus'] as const) {
@@ -221,7 +221,7 @@ test('officers are mailed of danger and again when it is overdue; after a day th
     mails.push(await takeMails())
   }
   assert.deepEqual(mails, [1, 0, 1, 0])
-  assert.match(await pageOf('hendra', '/petugas'), /warga dalam bahaya.{0,80}lewat tenggat/)
+  assert.match(await pageOf('hendra', '/petugas'), /warga dalam bahaya.{0,120}lewat tenggat/)
   await testDb.setJam('2026-11-11T10:01:00+07:00')
   assert.match(await pageOf('ratna'), /pengen mati/)
 })

@@ -1,6 +1,5 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
-import { inRegency } from '../../../platform/db/citus.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { formatPeriode } from '../../../core/periode/calendar.ts'
 import { supervisorOf } from '../../../core/perkara/approval/approval-work.ts'
@@ -8,7 +7,7 @@ import { findOfficerNames } from '../../../core/petugas/officer-names.ts'
 import { defineWork, type Work, type WorkItem, dueAfter } from '../../../core/work/work.ts'
 import { type Catatan, findFileNames, findSampled, findUnrepaired } from './catatan-store.ts'
 import { DIFFERENCE_DAYS, findOpenBundles, type OpenBundle } from './open-bundles.ts'
-import { findNameablePeople } from '../../../core/penduduk/find-notes.ts'
+import { findNameablePeople, findNoteSources } from '../../../core/penduduk/find-notes.ts'
 
 const PAGE = '/petugas/catatan_bantuan'
 
@@ -92,12 +91,7 @@ async function listTasks(act: Act, bundles: readonly Omit<OpenBundle, 'batch'>[]
 
 /** Where the notes of a file come from, by the first of them: the source of its deciles, and its name. */
 async function describeFiles(act: Act, ids: readonly string[]): Promise<Map<string, { subject: string }>> {
-  const { rows } = await sql<Pick<Catatan, 'catatan_id' | 'bundel_id'> & { sumber: string | null }>`
-    select c.catatan_id, c.bundel_id, (select min(u.sumber_desil) from ubahan u
-      where u.catatan_id = c.catatan_id and u.kode_kabkota = c.kode_kabkota and ${inRegency(act.tx, 'u')}) as sumber
-    from catatan_bantuan c where c.catatan_id = any (${ids}::uuid[]) and ${inRegency(act.tx, 'c')}`.execute(
-    act.tx,
-  )
+  const rows = await findNoteSources(act, ids)
   const files = await findFileNames(
     act,
     rows.map(({ bundel_id }) => bundel_id),

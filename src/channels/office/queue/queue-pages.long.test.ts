@@ -16,6 +16,8 @@ import { kodeOf, uuidFrom } from '../../../platform/lib/uuid.ts'
 import { sealIndividu } from '../../../core/penduduk/change-individu.ts'
 import { ACTS } from '../../../main/assembly/features.ts'
 import { submitUsulan } from '../../../intake/usulan/submit-usulan.ts'
+import { say } from '../../../platform/lib/language.ts'
+import { WORK_KINDS } from '../../../core/work/cost.ts'
 import { kindsOf } from '../../../core/perkara/office/declared.ts'
 import { countWaiting, findTurns, PAGE } from '../../../core/perkara/queue/queue-store.ts'
 
@@ -27,8 +29,13 @@ const read = async (nama: OfficerName, url: string) => (await ask(nama, 'GET', u
 
 /** The tasks on the home page, by kind. */
 async function waits(nama: OfficerName): Promise<Record<string, number>> {
-  const kinds = (await read(nama, '/petugas')).matchAll(/golongan=(\w+)">.*?<td class="n">(\d+)/g)
-  return Object.fromEntries([...kinds].map(([, kind, n]) => [kind, Number(n)]))
+  const kinds = (await read(nama, '/petugas')).matchAll(/ · (\d+)<\/b> <span class="hint">([^<]+)/g)
+  const counts: Record<string, number> = {}
+  for (const [, n, text] of kinds) {
+    const kind = WORK_KINDS.find((one) => say(`golongan.${one}`) === text)
+    if (kind) counts[kind] = (counts[kind] ?? 0) + Number(n)
+  }
+  return counts
 }
 
 test('the home page counts the work that waits for this officer', async () => {
@@ -50,7 +57,7 @@ test('the home page counts the work that waits for this officer', async () => {
     'he decided the case of the appeal',
   )
   assert.deepEqual(await waits('asep'), { kunjungan: 1 })
-  const visits = /href="\/petugas\/rute">Kunjungi keluarga yang mengusulkan</
+  const visits = /href="\/petugas\/rute">.*?<b>Kunjungi keluarga yang mengusulkan ·/
   assert.match(await read('asep', '/petugas'), visits, 'his route has the names, the queue has not')
   assert.equal((await waits('rina'))['putusan'], undefined, 'who came by themselves is visited first')
 })

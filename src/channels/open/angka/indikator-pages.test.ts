@@ -128,9 +128,11 @@ test("the head, the province and the ministry see their own place's figures; a v
   const head = (await ask('hendra', 'GET', '/petugas/angka')).body
   assert.match(read(head, 'lima-t'), /78%/)
   assert.match(head, /href="\/petugas\/indikator\/dibayar_tepat\?periode=2026-10&amp;wilayah=3201"/)
-  assert.match(read(await home('gita'), 'daerah'), /Kabupaten Bogor \D+ 90% 78% \D+ 64% $/)
-  assert.match(read(await home('lestari'), 'daerah'), /Kabupaten Cilacap/)
-  assert.equal(read(await home('budi'), 'lima-t'), '')
+  const figures = async (who: Parameters<typeof ask>[0]) => (await ask(who, 'GET', '/petugas/angka')).body
+  assert.match(await home('gita'), /href="\/petugas\/angka">Capaian 5T/)
+  assert.match(read(await figures('gita'), 'daerah'), /Kabupaten Bogor \D+ 90% 78% \D+ 64% $/)
+  assert.match(read(await figures('lestari'), 'daerah'), /Kabupaten Cilacap/)
+  assert.doesNotMatch(await home('budi'), /class="ukuran/)
 })
 
 test('the nation’s change is proved by its regencies, and months of other definitions are not compared', async () => {
