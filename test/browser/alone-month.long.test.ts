@@ -159,7 +159,7 @@ test('the meeting agrees to all of them, and its minutes are signed', async (t) 
 
 test('Budi visits every family once, and advises against one', async (t) => {
   const budi = await at(site, 'Budi')
-  await budi.sees(`lewat desa ${families.length} `)
+  await budi.sees(`lewat desa · ${families.length} `)
   await stage(t, 'visits', async () => {
     await budi.go('Kunjungi keluarga', 'Catat hasil')
     for (const n of families.keys()) {
@@ -176,7 +176,7 @@ test('Budi visits every family once, and advises against one', async (t) => {
 
 test('"Tandai semua" leaves out the family that Budi advised against, and those with an anomaly', async (t) => {
   const sri = await at(site, 'Sri')
-  await sri.sees(`Verifikasi usulan ${families.length} `)
+  await sri.sees(`Verifikasi usulan · ${families.length} `)
   await stage(t, 'verification', async () => {
     await sri.go('Verifikasi usulan', 'Verifikasi', 'Tandai semua')
     await sri.send()
@@ -205,7 +205,7 @@ test('Sri finds that family eligible by mistake, and takes it back for all its m
     await sri.tick('Tarik kembali langkah terakhir')
     await sri.send({ sebab_ditarik: 'Salah tandai.' })
     await sri.go('Beranda')
-    await sri.sees('Verifikasi usulan 1 ')
+    await sri.sees('Verifikasi usulan · 1 ')
     // back to where she stood before the mistake
     await sri.go('Verifikasi usulan', 'Verifikasi')
   })

@@ -272,7 +272,6 @@ export async function compareAnswer(site: Site, file: string, about: Fields): Pr
 export async function typeAnswer(site: Site, nama: string, answer: Fields): Promise<Clerk> {
   const sri = await at(site, 'Sri', 'verifikator')
   await openPerson(sri, nama)
-  await sri.unfold('Bantuan dan jaminan')
   await sri.go('Ketik jawaban kementerian')
   await sri.send(answer)
   return sri

@@ -203,12 +203,10 @@ test('Slamet reads why and appeals; the two who had no part in the refusal grant
 test('Ujang is proposed for health insurance; Karto’s aid is examined, and a letter asks him to answer', async () => {
   const sri = await at(site, 'Sri', 'verifikator')
   await openPerson(sri, 'Ujang')
-  await sri.unfold('Bantuan dan jaminan')
   await sri.go('Usulkan jaminan kesehatan')
   await sri.send({ sumber_pbi: 'phk' })
   ujang = await readTicket(sri)
   await openPerson(sri, 'Karto')
-  await sri.unfold('Bantuan dan jaminan')
   await sri.go('Periksa kelayakannya')
   await sri.send({ program: 'BPNT', sumber_kelayakan: 'lapangan', bukti: 'Tokonya sudah dua.' })
   const lilis = await at(site, 'Lilis', 'verifikator')

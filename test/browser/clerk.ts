@@ -135,12 +135,12 @@ export class Clerk {
           : [page.locator('main :is(tr, li, .card)', { hasText: beside, has: named }).last()]
       for (const place of places)
         if ((await place.locator(named).count()) > 0) return place.locator(named).first()
-    }
-    const has = page.locator('a, button', { hasText: new RegExp(start) })
-    const folds = page.locator('main details:is(.menu-button, .fold):not([open]):visible', { has })
-    if ((await folds.count()) > 0) {
-      await folds.first().locator('> summary').click()
-      return this.#find(words, beside)
+      const has = page.locator('a, button', { hasText })
+      const folds = page.locator('main details:is(.menu-button, .fold):not([open]):visible', { has })
+      if (beside === undefined && (await folds.count()) > 0) {
+        await folds.first().locator('> summary').click()
+        return this.#find(words)
+      }
     }
     return assert.fail(`nothing says "${words}" on ${page.url()}:\n${await this.read()}`)
   }

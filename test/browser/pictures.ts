@@ -18,7 +18,8 @@ const PLAYED_YEAR = addPeriode(periodeOf(new Date()), -1).slice(0, 4)
 /** A page of each duty as its officer sees it in the demo; with a selector, what it leads to on that page. */
 const DUTIES = [
   ['antrean-1366', 'verifikator', '/petugas/tugas', ''],
-  ['antrean-en-1366', 'verifikator', '/en/petugas/tugas', ''],
+  ['beranda-1366', 'verifikator', '/petugas', ''],
+  ['beranda-en-1366', 'verifikator', '/en/petugas', ''],
   ['bnba-1366', 'kepala_opd', '/petugas/bnba?unit=keluarga&bantuan=tidak', ''],
   ['bukaan-1366', 'dpo', '/petugas/bukaan', ''],
   ['desa-1366', 'operator_desa', '/petugas/desa', ''],
@@ -48,13 +49,7 @@ const DUTIES = [
 ] as const
 
 /** What these are about begins below the first screen. */
-const TALL: readonly string[] = [
-  'impor-beda-1366',
-  'kunjungan-320',
-  'orang-1366',
-  'pemadanan-1366',
-  'program-lansia-1366',
-]
+const TALL: readonly string[] = ['impor-beda-1366', 'kunjungan-320', 'program-lansia-1366']
 
 const browser = await openChromium()
 const isPractice = (await (await fetch(alamat)).text()).includes('action="/latihan"')
@@ -97,7 +92,7 @@ async function openCase(page: Page): Promise<boolean> {
   return follow(page, ['form button'])
 }
 
-/** The demo has no open appeal, so the holder of the ticket contests a programme that gave them nothing. */
+/** The demo has no appeal for the ministry, so the holder of the ticket contests a programme that gave them nothing. */
 async function sendKeberatan(from: Browser): Promise<void> {
   const page = await from.newPage()
   const form = 'details[open] > form:has([value=contestAid])'
@@ -202,6 +197,7 @@ async function takePractice(from: Browser): Promise<void> {
 
 async function save(page: Page, nama: string): Promise<void> {
   const size = page.viewportSize() ?? { width: 1280, height: 1000 }
+  await page.evaluate('document.fonts.ready')
   const path = join(root, 'docs', 'panduan', 'gambar', `${nama}.png`)
   await page.screenshot({ path, fullPage: true, clip: { x: 0, y: 0, ...size } })
 }

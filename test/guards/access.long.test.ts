@@ -81,7 +81,7 @@ const IMPORTERS: readonly Role[] = ['operator_desa', 'admin_kabkota']
 const LANGUAGE = /^\w+ \/(id|en|jv|su)(\/|$)/
 /** Pages for everybody. To see personal data there, one needs a ticket and its PIN, or a companion's passkey. */
 const CITIZENS =
-  /^\w+ \/($|sehat|metrics|log($|\/)|gaya-|ponsel-|cari-|kerja-|kantor-|kunci-|peta-|sw\.js|ikon|manifest|luring|tersimpan|bantuan|angka|rancangan|survei|surat|bukti|cek|desa|daftar|keluar$|kunjungi|usul|sanggah(?!an)|aduan|berhenti|pelayanan|penyedia|keliru$|kemudahan$|sms-kertas$|lainnya$|kasus|formulir\.pdf|bulan|pendamping|suara\/|isyarat\/|logo\/)/
+  /^\w+ \/($|sehat|metrics|log($|\/)|gaya-|huruf-|ponsel-|cari-|kerja-|kantor-|kunci-|peta-|sw\.js|ikon|manifest|luring|tersimpan|bantuan|angka|rancangan|survei|surat|bukti|cek|desa|daftar|keluar$|kunjungi|usul|sanggah(?!an)|aduan|berhenti|pelayanan|penyedia|keliru$|kemudahan$|sms-kertas$|lainnya$|kasus|formulir\.pdf|bulan|pendamping|suara\/|isyarat\/|logo\/)/
 
 /** For other systems, with keys of their own (src/benefits/mitra): officers' tokens open none of them. */
 const MITRA = /^POST \/registry\/|^\w+ \/mitra\//

@@ -3,7 +3,7 @@ import { minutesOf, WORK_KINDS, type WorkKind } from '../../core/work/cost.ts'
 import { byDue, isLate } from '../../core/work/read-work.ts'
 import type { Matter } from './matters.ts'
 
-/** One row of the inbox: the matters of a family, or one that stands alone. The most urgent is first. */
+/** One task of the inbox: the matters of a family, or one that stands alone. The most urgent is first. */
 export type Task = readonly [Matter, ...Matter[]]
 
 /** The rows of the inbox: danger first, then by the earliest deadline. Opportunities are none of them. */

@@ -67,6 +67,7 @@ export async function lookKelayakan(act: Act, perkara: Perkara): Promise<Look> {
       : null
   return {
     ...(person && { title: shownName(person) }),
+    asked: nameOfTarget(rinci.program),
     sections: [
       ...withLead('matter', [about, ...(rule?.sections ?? [])]),
       ...withLead('matter', said.length > 0 ? [{ title: say('label.yang_disampaikan'), rows: said }] : []),

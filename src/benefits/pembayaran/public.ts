@@ -160,4 +160,12 @@ export {
   readsSums,
   type Region,
 } from './pages/readers.ts'
-export { tellLocal, tellMoney, tellOutstanding, tellOwed, tellPaid, type Tile } from './pages/tell-sums.ts'
+export {
+  findPaidShare,
+  tellLocal,
+  tellMoney,
+  tellOutstanding,
+  tellOwed,
+  tellPaid,
+  type Tile,
+} from './pages/tell-sums.ts'

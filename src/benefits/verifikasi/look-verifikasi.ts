@@ -70,7 +70,7 @@ export async function lookVerifikasi(
         ...(bukti ? [[say('label.bukti'), bukti]] : []),
         ...(titik ? [[say('label.di_sekitar'), createPositionCell(readPosition(titik, akurasi_m))]] : []),
       ]
-      const isOutdated = hasil === 'layak' && n > 0
+      const isOutdated = n > 0 && hasil === rows[0]?.hasil
       return {
         title: findWords(`jenis_verifikasi.${jenis}`) ?? jenis,
         lead: isOutdated ? 'background' : 'finding',
@@ -89,7 +89,8 @@ export async function lookVerifikasi(
   return [
     ...meetings,
     ...withLead('matter', await lookDisabilities(act, perkara)),
-    ...withLead('finding', beda.length > 0 ? [...looks, meeting] : looks),
+    ...looks,
+    ...withLead('matter', beda.length > 0 ? [meeting] : []),
     ...(await lookHunian(act, perkara)),
     ...withLead('change', await lookRecorded(act, perkara)),
   ]

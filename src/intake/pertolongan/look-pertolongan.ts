@@ -65,14 +65,19 @@ export async function lookPertolongan(act: Act, find: string): Promise<Look> {
   return { sections, hasMore: open.length > ONE_SCREEN }
 }
 
-/** What these requests are about, and where each is answered. Their words stay on that page, which records who reads them. */
+/** What these requests are about, and where each is answered. Reading that is recorded too. */
 export async function describeMessages(
   act: Act,
   ids: readonly string[],
 ): Promise<Map<string, { subject: string; href: string }>> {
   const requests = await listPertolongan(act, sql`pertolongan_id = any (${ids}::uuid[])`)
+  await recordReading(act, requests)
   return new Map(
-    requests.map((one) => [one.pertolongan_id, { subject: titleOf(one), href: hrefOfAnswer(one) }]),
+    requests.map((one) => {
+      const judul = titleOf(one)
+      const subject = !one.mendesak && hasHint(one) ? say('pertolongan.dahulukan', { judul }) : judul
+      return [one.pertolongan_id, { subject, href: hrefOfAnswer(one) }]
+    }),
   )
 }
 

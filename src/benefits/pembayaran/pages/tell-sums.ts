@@ -133,8 +133,15 @@ export function tellReturned(sums: Sums): Tile {
   }
 }
 
+/** Paid against owed. Undefined without a report, or where a part of what is owed is unknown. */
+export function findPaidShare(sums: Sums): number | undefined {
+  return hasReport(sums) && sums.owed > 0 && sums.unknown === 0
+    ? (sums.paid - sums.excess) / sums.owed
+    : undefined
+}
+
 export function tellMoney(sums: Sums): Tile[] {
-  const hasShare = hasReport(sums) && sums.owed > 0 && sums.unknown === 0
-  const paid = { ...tellPaid(sums), ...(hasShare && { share: (sums.paid - sums.excess) / sums.owed }) }
+  const share = findPaidShare(sums)
+  const paid = { ...tellPaid(sums), ...(share !== undefined && { share }) }
   return [paid, tellOutstanding(sums), tellReturned(sums)]
 }

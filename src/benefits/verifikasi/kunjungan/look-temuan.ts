@@ -33,11 +33,13 @@ export async function lookTemuan(
       ...(isi.anggota[about.individu_id ?? ''] ?? []),
       ...isi.rincian.map(restateCriterion),
     ]
+    // an earlier visit that advised otherwise is evidence too
+    const isRepeated = temuan !== all[0] && isi.rekomendasi === all[0]?.isi.rekomendasi
     sections.push({
       title: `${sayJudul(isi.judul)}, ${formatTanggal(tanggal)}`,
       tanggal,
       rows,
-      lead: temuan !== all[0] ? 'background' : isAdvised ? 'finding' : 'matter',
+      lead: isRepeated ? 'background' : isAdvised ? 'finding' : 'matter',
     })
   }
   return sections

@@ -41,6 +41,8 @@ interface Props {
 export function InboxPage(props: Props): VNode {
   const { query, tasks, rows, roles, now } = props
   const first = props.page === 1 && rows[0]
+  // a source's own page knows which of its items is gravest
+  const start = first && (first.matters[0].key ? first.matters[0].href : first.href)
   const jumlah = tasks.length + sumBy(roles, (one) => one.tasks.length)
   const lead = (
     <>
@@ -56,8 +58,8 @@ export function InboxPage(props: Props): VNode {
         <Villages {...props} />
         <MenuButton title={say('kotak_tugas.per_jenis')} links={props.queues} />
         <MenuButton title={say('baru')} icon="plus" links={props.begin} />
-        {first && (
-          <a class="button" href={first.href}>
+        {start && (
+          <a class="button" href={start}>
             {say('mulai_mendesak')}
           </a>
         )}

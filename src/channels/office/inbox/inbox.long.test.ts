@@ -80,6 +80,14 @@ test('messages of one minute are told apart, and each row opens its own without 
   assert.equal(new Set(pages.flatMap((page) => /Pertanyaan \d+/.exec(page) ?? [])).size, 2)
 })
 
+test('the inbox’s button opens the list, which ranks by gravity, and reading the subjects is recorded', async () => {
+  const countReadings = async () =>
+    (await regency.testDb.owner.query("select from audit where jenis = 'pertolongan.read'")).rowCount ?? 0
+  const before = await countReadings()
+  assert.match(await read('budi', '/petugas/tugas'), /<a class="button" href="\/petugas\/pertolongan">/)
+  assert.ok((await countReadings()) > before)
+})
+
 test('the head is given danger, and no ordinary message that is not late', async () => {
   const rows = (await rowsOf('hendra')).join()
   assert.match(rows, /Hubungi warga dalam bahaya/)

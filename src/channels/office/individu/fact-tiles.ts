@@ -30,7 +30,8 @@ export function formatAidTile(label: string, all: readonly AidLine[]): FactTile 
     const text = `${nameOfLine(line)}: ${state.tag}`
     if (state.tone === 'warn') return [{ text: '', tag: text, tone: 'warn' }]
     // last year's programme may have the name of this year's
-    return names.includes(nameOfLine(line)) ? [] : [text]
+    if (!names.includes(nameOfLine(line))) return [text]
+    return line.program === null ? [] : [say('keluarga.anggota_lain', { keadaan: text })]
   })
   const value =
     names.join(', ') || say(lines.length > 0 ? 'keluarga.tanpa_berjalan' : 'keluarga.tanpa_bantuan')
@@ -41,7 +42,7 @@ function nameOfLine({ program, name }: AidLine): string {
   return program === null ? name : formatShortProgram(program)
 }
 
-/** The last payment, and each programme's newer news. `history` also has programmes that the family has left. */
+/** The last payment, and the newer news of each programme that is received. `history` also has programmes that the family has left. */
 export function formatPaidTile(lines: readonly AidLine[], history: readonly Payment[]): FactTile {
   const named = lines.flatMap((line) =>
     line.payments.map((one) => ({ ...one, local: { nama: nameOfLine(line), barang: null } })),
@@ -51,7 +52,7 @@ export function formatPaidTile(lines: readonly AidLine[], history: readonly Paym
     .toSorted((a, b) => b.tanggal.localeCompare(a.tanggal))[0]
   const news = lines.flatMap((line): Cell[] => {
     const [newest] = line.payments
-    if (!newest || newest.keadaan === 'dibayar') return []
+    if (!newest || newest.keadaan === 'dibayar' || !line.isReceived) return []
     const text = `${nameOfLine(line)}, ${formatPeriode(newest.periode)}: `
     return [{ text, tag: formatStatus(newest), tone: toneOfPayment(newest) }]
   })

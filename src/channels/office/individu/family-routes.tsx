@@ -95,7 +95,7 @@ async function showFamily(
       address={await lookAddress(act, family, deps.wilayah)}
       person={person}
       keperluan={keperluan}
-      hasAid={lines.some(({ isReceived }) => isReceived)}
+      hasAid={lines.some(({ isReceived, program }) => isReceived && program !== 'PBI')}
       familyActs={await findFamilyActs(act, family, aid)}
       personActs={personActs.filter(({ tindakan }) => person.isSealed || !BY_FAMILY.includes(tindakan))}
       prints={lookFamilyPrints(act, family, ranks, keperluan)}

@@ -172,18 +172,22 @@ async function lookFamilyAid(
   const aid = await findAid(act, family)
   const lines = listAidLines(act, family, aid)
   const payments = listPaymentHistory(act, aid)
+  const forFamily = say('orang.untuk_keluarga')
   const { title, columns = [], rows } = formatAidLines(lines)
   return {
     tiles: [
       formatAidTile(say('orang.bantuan_keluarga'), lines),
-      formatPaidTile(lines, payments),
+      { ...formatPaidTile(lines, payments), label: say('orang.dibayar_keluarga') },
       formatListedTile(person),
       formatInsuranceTile([person], aid),
     ],
     sections: [{ title, columns: columns.toSpliced(1, 1), rows: rows.map((row) => row.toSpliced(1, 1)) }],
     history: payments
       .filter(({ individu_id }) => individu_id === null || person.records.includes(individu_id))
-      .map(formatPaymentRow),
+      .map((one) => {
+        const row = formatPaymentRow(one)
+        return one.individu_id === null ? { ...row, notes: [forFamily, ...row.notes] } : row
+      }),
   }
 }
 

@@ -8,6 +8,7 @@ import { FoldRow, RowList } from '../../../platform/web/office/row.tsx'
 import { CellText } from '../../../core/perkara/sections.tsx'
 import {
   addSums,
+  findPaidShare,
   formatRupiah,
   hasReport,
   type PeriodSums,
@@ -78,21 +79,20 @@ function YearTable({ rows }: { rows: readonly YearRow[] }): VNode {
   )
 }
 
-/** No meter without a report, or where a part of what is owed is unknown. */
 function SumCells(props: Omit<YearRow, 'name'> & { periods: readonly PeriodSums[] }): VNode {
   const { periods, tasks, next, isExpected } = props
   const sums = addSums(periods)
   const jumlah = sumBy(periods, ({ open }) => sumBy(open, ({ count }) => count))
-  const isOwedKnown = sums.owed > 0 && sums.unknown === 0
+  const share = findPaidShare(sums)
   return (
     <>
       <td data-kolom={say('buku.tersalur')}>
         {tellPaid(sums, undefined, formatRupiah).value}{' '}
-        {isOwedKnown && hasReport(sums) && (
+        {share !== undefined && (
           <>
             <span class="dim">{say('buku.dari_hak', { rupiah: formatRupiah(sums.owed) })}</span>{' '}
             {(isExpected || sums.expected > 0) && <span class="tag">{say('buku.perkiraan_singkat')}</span>}
-            <PartMeter value={sums.paid - sums.excess} max={sums.owed} />
+            <PartMeter value={share} max={1} />
           </>
         )}
       </td>

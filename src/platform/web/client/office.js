@@ -227,6 +227,11 @@ async function copyBeside(button) {
   for (const one of copyButtons) one.textContent = one === button ? one.dataset.salin : copyWord
 }
 
+// An older browser cannot open a fold by its style sheet alone.
+addEventListener('beforeprint', () => {
+  for (const fold of document.querySelectorAll('.fold')) fold.open = true
+})
+
 // Without this script, the page names the browser's keys for printing.
 for (const button of document.querySelectorAll('[data-print]')) {
   button.hidden = false

@@ -34,11 +34,10 @@ export interface CariDaerah {
 /** Validates the search form. Returns the search, or the key of an error message for each wrong field. */
 export function readCari(isian: CariIsian, daerah: CariDaerah): CariInput | { galat: SearchErrors } {
   const lahir = readLahir(isian.lahir.trim())
-  const letters = normalizeNama(isian.nama).norm.replace(/[^a-z]/g, '').length
   const wilayah = daerah.kabkota.find(({ kode }) => kode === isian.wilayah)
   const tempat = wilayah && readPlace(isian.tempat.trim(), wilayah.kode, daerah)
   const galat: SearchErrors = {
-    ...(letters < 2 && { nama: 'pencarian.galat_nama' }),
+    ...(!hasLetters(isian.nama) && { nama: 'pencarian.galat_nama' }),
     ...(lahir === undefined && { lahir: 'pencarian.galat_lahir' }),
     ...(!wilayah && { wilayah: 'pencarian.galat_wilayah' }),
     ...(tempat && 'galat' in tempat && { tempat: tempat.galat }),
@@ -48,12 +47,17 @@ export function readCari(isian: CariIsian, daerah: CariDaerah): CariInput | { ga
   return { ...input, ...(isian.tempat.trim() === '' && splitPlace(isian.nama, wilayah.kode, daerah)) }
 }
 
+function hasLetters(nama: string): boolean {
+  return normalizeNama(nama).norm.replace(/[^a-z]/g, '').length >= 2
+}
+
 /** Reads the last words of "Sariyem, desa Pondok Rajeg" as a place, if one has exactly that name. */
 function splitPlace(typed: string, kode_kabkota: string, daerah: CariDaerah): Pick<CariInput, 'inPlace'> {
   const words = typed.split(/[\s,]+/).filter((word) => word !== '' && !BEFORE_PLACE.test(word))
   for (let at = Math.max(1, words.length - PLACE_WORDS); at < words.length; at++) {
     const place = readPlace(words.slice(at).join(' '), kode_kabkota, daerah, true)
-    if ('desa' in place) return { inPlace: { nama: words.slice(0, at).join(' '), desa: place.desa } }
+    const nama = words.slice(0, at).join(' ')
+    if ('desa' in place && hasLetters(nama)) return { inPlace: { nama, desa: place.desa } }
   }
   return {}
 }

@@ -58,7 +58,7 @@ export async function cariIndividu(act: Act, padan: OpenModel, input: CariInput)
     .flatMap((same) => same.slice(0, 1))
     .slice(0, MAX_FOUND)
   await recordShown(act, temuan, PURPOSE)
-  return { temuan, isTooMany: typed.isTooMany && placed.isTooMany }
+  return { temuan, isTooMany: typed.isTooMany || placed.isTooMany }
 }
 
 async function findAlike(act: Act, padan: OpenModel, input: CariInput): Promise<SearchResult> {

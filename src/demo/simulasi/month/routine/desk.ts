@@ -32,9 +32,12 @@ export async function clearDesks(saga: Saga): Promise<void> {
   await answerFindings(saga)
   await rankNewcomers(saga)
   await saga.waitForJobs?.()
-  await confirmNotes(saga, saga.team.kepala, 'catatan_kepala_opd')
-  await confirmNotes(saga, saga.team.verifikator, 'catatan_verifikator')
-  await saga.waitForJobs?.()
+  // a note about an unsettled family comes up only when an earlier one is confirmed
+  for (let round = 0; round < 2; round++) {
+    await confirmNotes(saga, saga.team.kepala, 'catatan_kepala_opd')
+    await confirmNotes(saga, saga.team.verifikator, 'catatan_verifikator')
+    await saga.waitForJobs?.()
+  }
 }
 
 async function listTaken(
