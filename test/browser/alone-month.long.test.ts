@@ -217,7 +217,7 @@ test('Sri refuses the family as a whole, and Hendra confirms it', async (t) => {
     await sri.go(RICH)
     await sri.send({ langkah: 'verifyUsulan.usul_tidak_layak', alasan: 'mampu', bukti: TRUCK })
     const hendra = await at(site, 'Hendra')
-    await hendra.sees('Periksa penolakan usulan 1 ')
+    await hendra.sees('Periksa penolakan usulan · 1 ')
     await hendra.go('Mulai dari yang paling mendesak')
     await hendra.tick('Tegaskan tidak layak')
     await hendra.send({ bukti: 'Catatan kunjungan.' })
@@ -437,5 +437,5 @@ test('a family walks in; Dewi enters it, and its receipt opens its case', async 
     /Wagiyem Masuk daftar.* Tole Masuk daftar.* Program Sembako \(BPNT\)/,
   )
   await reads(site, await readTicket(dewi), 'Sudah sampai di petugas')
-  await (await at(site, 'Budi')).sees('Kunjungi keluarga yang mengusulkan 1 ')
+  await (await at(site, 'Budi')).sees('Kunjungi keluarga yang mengusulkan · 1 ')
 })

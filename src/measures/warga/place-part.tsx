@@ -51,7 +51,7 @@ export function PlacePart(props: PlaceView): VNode {
       {!isListable && <p>{say('pencarian.pilih_daerah')}</p>}
       {isListable && !names && !refused && (
         <div class="row">
-          <a class="button" href={view.address}>
+          <a class="button quiet" href={view.address}>
             {say('pencarian.buka')}
           </a>
           <span class="hint">{say('pencarian.buka.petunjuk')}</span>

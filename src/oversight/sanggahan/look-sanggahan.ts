@@ -45,9 +45,10 @@ export async function lookSanggahan(act: Act, perkara: Perkara): Promise<Look> {
           [say('lihat_sanggahan.cerita'), say('lihat_sanggahan.cerita_tertutup')],
         ]
       : listStories(isi, others)
-  const answers = (await readSteps(act, sanggahan, perkara)).flatMap(({ tindakan, kata }) =>
-    tindakan === 'answerSanggahan' && kata ? [[say('lihat_sanggahan.jawaban'), kata]] : [],
-  )
+  const answers = (await readSteps(act, sanggahan, perkara)).flatMap(({ tindakan, kata }) => {
+    if (kata && tindakan === 'verifySanggahan') return [[say('verifySanggahan'), kata]]
+    return tindakan === 'answerSanggahan' && kata ? [[say('lihat_sanggahan.jawaban'), kata]] : []
+  })
   return {
     title: isi.sasaran.nama_lengkap,
     sections: [

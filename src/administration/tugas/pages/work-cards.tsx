@@ -60,6 +60,8 @@ export function OwnWork({ matters, now, peran }: Props & { peran: string }): VNo
     )
   const kinds = listByKind(matters)
   const named = kinds.flatMap(({ tasks }) => groupMatters(tasks.flat(), ({ name }) => name))
+  const isNamed = named.length <= MOST_ROWS
+  const counted = isNamed ? sumBy(named, countTasks) : sumBy(kinds, ({ tasks }) => tasks.length)
   const total = (
     <>
       <a href={inboxHref()}>{say('kotak_tugas.jumlah', { jumlah: all.length })}</a>{' '}
@@ -69,13 +71,11 @@ export function OwnWork({ matters, now, peran }: Props & { peran: string }): VNo
   return (
     <OfficeCard title={say('menunggu_anda')} aside={total} id="menunggu">
       <RowList>
-        {named.length <= MOST_ROWS
+        {isNamed
           ? named.map((same) => <NamedRow same={same} now={now} />)
           : kinds.map((one) => <KindRow {...one} now={now} />)}
       </RowList>
-      {sumBy(kinds, ({ tasks }) => tasks.length) > all.length && (
-        <span class="hint">{say('kotak_tugas.sekeluarga')}</span>
-      )}
+      {counted > all.length && <span class="hint">{say('kotak_tugas.sekeluarga')}</span>}
     </OfficeCard>
   )
 }

@@ -59,8 +59,12 @@ export async function readUsulPage(
     requests.findIndex(({ usul_id }) => usul_id === shown),
   )
   const first = at - (at % CARDS_A_PAGE)
+  // the asked one stands first, so that no other's button stands above it
+  const page = requests
+    .slice(first, first + CARDS_A_PAGE)
+    .toSorted((a, b) => Number(b.usul_id === shown) - Number(a.usul_id === shown))
   return {
-    cards: await readCards(act, deps, requests.slice(first, first + CARDS_A_PAGE)),
+    cards: await readCards(act, deps, page),
     previous: requests[first - CARDS_A_PAGE]?.usul_id,
     next: requests[first + CARDS_A_PAGE]?.usul_id,
   }

@@ -265,8 +265,11 @@ const MOST_IN_BAR = 7
 
 /** The entries, and on a page of an entry its other pages. */
 function Menu({ menu, path }: Frame) {
-  // a family's page belongs with those of its people
-  const page = findPage(menu, path.replace('/petugas/keluarga/', '/petugas/individu/'))
+  // a family's page belongs with those of its people, and a case with the inbox
+  const near = path
+    .replace('/petugas/keluarga/', '/petugas/individu/')
+    .replace('/petugas/kasus/', '/petugas/tugas/')
+  const page = findPage(menu, near)
   const task = menu.find(({ href, pages }) => href === path || pages.some((one) => one === page))
   const hasSisters = task !== undefined && task.pages.length > 1 && page?.href === path
   return (

@@ -40,7 +40,11 @@ export function ApprovalCard({
       {changes.length > 0 && !ended && (
         <>
           <h3>{say('berubah.judul')}</h3>
-          <Rows rows={changes} />
+          {confirm || changes.length <= UNFOLDED ? (
+            <Rows rows={changes} />
+          ) : (
+            <FoldedChanges changes={changes} />
+          )}
         </>
       )}
       {hints.map((hint) => (
@@ -63,6 +67,16 @@ export function ApprovalCard({
         {[page, end].map((link) => link && <CellText cell={link} />)}
       </p>
     </form>
+  )
+}
+
+/** For an officer who has nothing to approve, a long list would only bury the page. */
+function FoldedChanges({ changes }: { changes: Card['rows'] }): VNode {
+  return (
+    <details class="fold">
+      <summary>{say('berubah.baris', { jumlah: changes.length })}</summary>
+      <Rows rows={changes} />
+    </details>
   )
 }
 

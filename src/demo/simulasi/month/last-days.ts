@@ -66,15 +66,17 @@ export async function visitMost(saga: Saga): Promise<void> {
 export async function verifySome(saga: Saga): Promise<void> {
   const { verifikator_lain } = saga.team
   const cases = await verifikator_lain.list('usulan', 'terverifikasi_lapangan')
-  const [first, second, third, ...others] = cases.slice(0, Math.floor(cases.length / 3))
+  const [first, second, ...others] = cases.slice(0, Math.floor(cases.length / 3))
   if (first) await proposeRefusal(verifikator_lain, first.perkara_id, 'mampu')
   if (second) await proposeRefusal(verifikator_lain, second.perkara_id, 'ganda')
   await verifikator_lain.takeAll('usulan', 'verifyUsulan', others)
-  if (!third) return
+  // the newest, which the visitor's verifier has had no part in, so that she may review its appeal
+  const contested = cases.length > 2 ? cases.at(-1) : undefined
+  if (!contested) return
   const team = { ...saga.team, verifikator: verifikator_lain }
-  await refuseUsulan({ ...saga, team }, [{ perkara_id: third.perkara_id, alasan: 'mampu' }])
-  await verifikator_lain.take(uuidFrom('month', 'keberatan', third.perkara_id), 'submitKeberatan', {
-    akar_id: third.perkara_id,
+  await refuseUsulan({ ...saga, team }, [{ perkara_id: contested.perkara_id, alasan: 'mampu' }])
+  await verifikator_lain.take(uuidFrom('month', 'keberatan', contested.perkara_id), 'submitKeberatan', {
+    akar_id: contested.perkara_id,
     kanal: 'kertas',
     isi: 'Penghasilan keluarga kami tidak cukup untuk makan sebulan. Mohon diperiksa lagi.',
   })

@@ -204,6 +204,6 @@ const EXPLANATIONS: Readonly<Record<AlasanTidakLayak, string>> = {
 }
 
 function describeRefusal(alasan: AlasanTidakLayak): object {
-  const { bukti, kata } = ALASAN_TIDAK_LAYAK[alasan]
-  return { alasan, bukti, kata: `${kata} ${EXPLANATIONS[alasan]}` }
+  const bukti = EXPLANATIONS[alasan]
+  return { alasan, bukti, kata: `${ALASAN_TIDAK_LAYAK[alasan].kata} ${bukti}` }
 }

@@ -227,6 +227,19 @@ async function copyBeside(button) {
   for (const one of copyButtons) one.textContent = one === button ? one.dataset.salin : copyWord
 }
 
+// An open menu closes at Escape, and when the reader goes elsewhere.
+const OPEN_MENU = ':is(.menu-button, .who)[open]'
+addEventListener('keydown', ({ key }) => {
+  const menu = key === 'Escape' && document.querySelector(OPEN_MENU)
+  if (!menu) return
+  menu.open = false
+  menu.querySelector('summary').focus()
+})
+for (const kind of ['click', 'keyup'])
+  addEventListener(kind, ({ target }) => {
+    for (const menu of document.querySelectorAll(OPEN_MENU)) menu.open = menu.contains(target)
+  })
+
 // An older browser cannot open a fold by its style sheet alone.
 addEventListener('beforeprint', () => {
   for (const fold of document.querySelectorAll('.fold')) fold.open = true
