@@ -28,8 +28,18 @@ export class Typist {
 
   /** Follows the first link, or presses the first button, with this text. */
   async press(words: string | RegExp): Promise<void> {
+    await this.#openMenu(words)
     await this.reach(this.#named(words))
     await Promise.all([this.page.waitForEvent('domcontentloaded'), this.page.keyboard.press('Enter')])
+  }
+
+  /** Opens the menu that has these words, unless they are in sight. */
+  async #openMenu(words: string | RegExp): Promise<void> {
+    const has = this.page.getByText(words, { exact: true })
+    const menus = this.page.locator('.menu-button:not([open])', { has }).locator('> summary')
+    if ((await menus.count()) === 0 || (await this.#named(words).count()) > 0) return
+    await this.reach(menus.first())
+    await this.page.keyboard.press('Enter')
   }
 
   /** Sends the form of the page with its button, whatever that says. */
@@ -138,9 +148,13 @@ export class Typist {
     const { page } = this
     const named = page.getByRole('link', { name, exact }).or(page.getByRole('button', { name, exact }))
     if (!exact) return named.first()
+    const row = page.locator('a.item', { hasText: `${name} · ` })
     // in the menu, a count may follow the words
     const counted = new RegExp(`^${name.replace(/[^\w\s]/g, '\\$&')} \\d+\\+?$`)
-    return named.or(page.locator('nav').getByRole('link', { name: counted })).first()
+    return named
+      .or(row)
+      .or(page.locator('nav').getByRole('link', { name: counted }))
+      .first()
   }
 
   async #isLost(found: Locator): Promise<never> {

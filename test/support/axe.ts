@@ -63,6 +63,9 @@ async function putOnDesk(page: Page, html: string, size = page.viewportSize()): 
   if (size && desk.viewportSize()?.width !== size.width) await desk.setViewportSize(size)
   // the scripts have done their work already
   await desk.setContent(html.replaceAll(/<script\b[\s\S]*?<\/script>/g, ''))
+  // what a bar at the screen's edge half covers can be scrolled free, so it is no small target
+  await desk.evaluate(`for (const bar of document.querySelectorAll('.bar .menu, .in-sight'))
+    bar.style.position = 'static'`)
   return desk
 }
 
