@@ -118,8 +118,10 @@ async function takeByPage({ noun, tindakan, oleh: [peran], kedua, fields, pihak 
   await passPreview(first, url, await fillForm(app, first, url, flatten(sent)))
   // local programmes have no page in common
   const waiting = `/petugas/${pihak || noun === 'anggaran' ? 'usul_tindakan' : noun}`
-  if (pihak && kedua)
-    assert.ok((await ask(playerOf(peran), 'GET', '/petugas')).body.includes(`href="${waiting}?usul=`))
+  if (pihak && kedua) {
+    const inbox = await ask(playerOf(peran), 'GET', '/petugas/tugas?golongan=persetujuan')
+    assert.ok(inbox.body.includes(`href="${waiting}?usul=`))
+  }
   const action = `/petugas/${noun}/${tindakan}`
   const second = `${secondOf(kedua, peran)}.${peran}` as const
   if (kedua) await passPreview(second, action, await fillForm(app, second, waiting, [], action))

@@ -38,7 +38,7 @@ const DOORS: readonly Door[] = [
 /** These need no role, or check the session themselves. */
 const SIGN_IN = /^\/(masuk|undangan|keluar|peran)(\/|$)/
 const PUBLIC =
-  /^\/($|sehat$|metrics$|bantuan-saya$|kasus$|logo\/|manifest|ikon|sw\.js$|luring$|tersimpan$|keluar$|[\w-]+-[\w.-]+\.(js|css)$)/
+  /^\/($|sehat$|metrics$|bantuan-saya$|kasus$|logo\/|manifest|ikon|sw\.js$|luring$|tersimpan$|keluar$|[\w-]+-[\w.-]+\.(js|css|woff2)$)/
 const LANGUAGE = /^\/(id|en|jv|su)(?=\/|$)/
 
 /**
