@@ -221,7 +221,7 @@ test('after the folder is lost, nothing is made until the code, the paper and th
 
 test('the restored register serves at once, with its officers, its destinations and the same paper', async () => {
   await server.until(/orang sungguhan/)
-  assert.match(await readHome(), /12 orang[^]*diunduh atau disalin memuat keadaan/)
+  assert.match(await readHome(), /diunduh atau disalin memuat keadaan[^]*12 orang/)
   assert.doesNotMatch(await readHome(), /tidak terlihat di|hapus semua berkas/)
   assert.equal(readSettings({ SETARA_DATA: register }).SETARA_CADANGAN_JAUH, 'kantor:data')
   assert.match(readFileSync(join(register, 'rclone.conf'), 'utf8'), /kantor/)

@@ -463,8 +463,9 @@ test('what was saved a year ahead yields to a correction once the clock is mende
     await citizen.page.goto('/')
     await citizen.sees(`Jalan ${words}`)
     await sri.page.goto(person)
-    await sri.sees(`Alamat Gang ${words}`, '20 Februari 2028 Data diperbaiki')
+    await sri.sees(`Alamat Gang ${words}`, 'Data diperbaiki 20 Februari 2028')
     await sri.page.goto(family)
+    for (const fold of await sri.page.locator('.fold > summary').all()) await fold.click()
     await sri.sees(
       `Lantai: ${words}`,
       status_kepesertaan === 'ikut' ? 'keluarganya menerima' : 'keluarganya berhenti',
