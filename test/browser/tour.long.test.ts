@@ -322,7 +322,7 @@ test("the regency's own aid has a closed round, findings and a round that waits;
   )
   assert.match(
     await read('operator_desa', '?tahun=2027'),
-    /Tahun 2026 .*?BLT [^R]* Rp2\.700\.000 dari Rp[\d.]+ Rp1\.800\.000 1 temuan .*?Catat penyaluran/,
+    /Tahun 2026 .*?BLT [^R]* Rp2\.700\.000 dari Rp[\d.]+ Rp1\.800\.000 1 temuan .*?Cetak daftar tanda terima/,
   )
   const [desa = ''] = await names('select kode_desa as nama from anggaran where kode_desa is not null')
   assert.equal(/Dana Desa|Perkades/.test(await read('operator_desa', `/${cash}`)), !isUrbanVillage(desa))

@@ -39,7 +39,7 @@ import {
 import { decideLeaving, proposeLeaving, rankAgain } from './leaving.ts'
 import { endorse, printLetter } from './letter.ts'
 import { beginNext, promiseSeed } from './ministry.ts'
-import { nothing, type Scene, scenesAfterLetter, scenesUntilLetter } from './month.ts'
+import { type Scene, scenesAfterLetter, scenesUntilLetter } from './month.ts'
 import { importOldRegister, visitOldData } from './old-data.ts'
 import { ownAid } from './own-aid.ts'
 import { payLate } from './payments.ts'
@@ -57,7 +57,7 @@ import {
 } from './unlisted.ts'
 import { completeAll, meetWithoutQuorum } from './village.ts'
 import { visitAgain } from './visits.ts'
-import { clearDesks, doUrgent } from './routine/desk.ts'
+import { clearDesks, confirmAllNotes, doUrgent } from './routine/desk.ts'
 import { deliverLetters } from './routine/letters.ts'
 import { makeOffers } from './routine/offers.ts'
 import { askOffice } from './routine/requests.ts'
@@ -176,6 +176,7 @@ function lastDays(today: string): readonly Scene<Saga>[] {
     [today, '00:10', '', askOffice],
     [today, '00:10', 'adegan.rancangan', beginNext],
     [today, '00:10', 'adegan.surveiBerikutnya', announceSurvey],
-    [today, '00:20', '', nothing],
+    // a sampled change that has come to move aid is a task now, with its old date
+    [today, '00:20', '', confirmAllNotes],
   ]
 }

@@ -32,6 +32,10 @@ export async function clearDesks(saga: Saga): Promise<void> {
   await answerFindings(saga)
   await rankNewcomers(saga)
   await saga.waitForJobs?.()
+  await confirmAllNotes(saga)
+}
+
+export async function confirmAllNotes(saga: Saga): Promise<void> {
   // a note about an unsettled family comes up only when an earlier one is confirmed
   for (let round = 0; round < 2; round++) {
     await confirmNotes(saga, saga.team.kepala, 'catatan_kepala_opd')
