@@ -1233,6 +1233,7 @@ create table tiket (
   asal_pin_bi bytea,
   lewat text,
   kunci text,
+  boleh_baca boolean,
   primary key (tiket, kode_kabkota),
   constraint tiket_kiriman unique (kiriman_id, sebagai, kode_kabkota),
   check ((starts_with(tiket, kode_kabkota) or (length(tiket) = 11))) not valid,
@@ -1247,8 +1248,9 @@ create index tiket_perkara_id on tiket (perkara_id);
 create policy lingkup on tiket using (dalam_lingkup(kode_kabkota, null) and perkara_tampak(perkara_id));
 grant update (pin_bi, pin_sendiri, dibuka, lewat, kunci) on tiket to setara_nasional;
 grant insert, select on tiket to setara_nasional, setara_pekerja, setara_petugas;
-grant update (pengusul, pin_bi, pin_sendiri, dibuka, lewat, kunci) on tiket to setara_pekerja;
-grant update (pengusul, pin_bi, pin_sendiri, dibuka, asal_id, asal_pin_bi, lewat, kunci) on tiket to setara_petugas;
+grant update (pengusul, pin_bi, pin_sendiri, dibuka, lewat, kunci, boleh_baca) on tiket to setara_pekerja;
+grant update (pengusul, pin_bi, pin_sendiri, dibuka, asal_id, asal_pin_bi, lewat, kunci,
+    boleh_baca) on tiket to setara_petugas;
 
 create table catatan (
   catatan_id uuid not null,
@@ -2835,7 +2837,7 @@ create table lembaga (
   ditangguhkan timestamptz,
   primary key (lembaga_id),
   unique (lembaga_id, kode_kabkota),
-  constraint lembaga_batas check (((batas_harian >= 1) and (batas_harian <= 100))) not valid,
+  constraint lembaga_batas check (((batas_harian >= 1) and (batas_harian <= 1000))) not valid,
   check (sampai > mulai),
   check (dasar ~ '\S'),
   check ((cardinality(kecamatan) > 0)),
@@ -2862,6 +2864,7 @@ create table pendamping (
   ditangguhkan timestamptz,
   kode_kabkota text not null,
   created_at timestamptz default jam() not null,
+  koordinator boolean default false not null,
   primary key (pendamping_id),
   unique (petugas_id),
   check (sampai > mulai),
@@ -2874,7 +2877,7 @@ create policy buat on pendamping for insert with check ((current_user = 'setara_
     or ((peran_sesi() = 'kepala_opd') and dalam_lingkup(kode_kabkota, null)));
 create policy ubah on pendamping for update using true with check ((current_user = 'setara_pekerja')
     or ((peran_sesi() = 'kepala_opd') and dalam_lingkup(kode_kabkota, null)));
-grant insert, select, update (sampai, ditangguhkan) on pendamping to setara_pekerja, setara_petugas;
+grant insert, select, update (sampai, ditangguhkan, koordinator) on pendamping to setara_pekerja, setara_petugas;
 
 create table pendamping_hari (
   pendamping_id uuid not null,
@@ -2961,27 +2964,42 @@ create table persetujuan (
   bukti_bi bytea,
   waktu timestamptz default jam() not null,
   hari date generated always as ((waktu at time zone 'Asia/Jakarta')::date) stored not null,
-  nomor_hari smallint not null,
+  nomor_hari smallint,
   nomor_terbuka smallint,
   dicabut_pada timestamptz,
   dicabut_lewat text,
   kode_kabkota text not null,
   segel smallint default 0 not null,
-  primary key (perkara_id, kode_kabkota),
+  urutan smallint default 1 not null,
+  tiket text,
+  lembaga_id uuid,
+  pemegang_id uuid,
+  tersegel boolean,
+  didengar boolean default false not null,
+  unggahan_id uuid,
+  klien_enc bytea,
+  klien_bi bytea,
+  klien_nik_bi bytea,
+  bantuan jsonb,
+  primary key (perkara_id, urutan, kode_kabkota),
   constraint persetujuan_sehari unique (pendamping_id, hari, nomor_hari, kode_kabkota),
   constraint persetujuan_terbuka unique (pendamping_id, nomor_terbuka, kode_kabkota),
   check (bahasa ~ '^[a-z]{2,3}$'),
-  constraint persetujuan_bukti check ((((cara = 'dua_saksi') = (saksi_enc is not null)) and ((cara = 'dua_saksi')
-      or (bukti_sidik is not null)))),
+  constraint persetujuan_bukti check ((((cara = 'dua_saksi') = (saksi_enc is not null))
+      and ((cara = any (array['dua_saksi', 'tiket'])) or (bukti_sidik is not null)))) not valid,
   check ((octet_length(bukti_sidik) = 32)),
   constraint persetujuan_cabut check (((dicabut_pada is null) = (dicabut_lewat is null))),
-  check ((cara = any (array['tanda_tangan', 'cap_jempol', 'rekaman_suara', 'video_isyarat', 'dua_saksi']))),
+  check ((cara = any (array['tanda_tangan', 'cap_jempol', 'rekaman_suara', 'video_isyarat', 'dua_saksi', 'daftar',
+      'tiket']))) not valid,
   check ((kode_kabkota = left(kode_desa, 4))),
-  check ((dicabut_lewat = any (array['tiket', 'loket', 'sms', 'telepon', 'surat']))),
+  check ((dicabut_lewat = any (array['tiket', 'loket', 'sms', 'telepon', 'surat', 'petugas']))) not valid,
+  constraint persetujuan_didengar check (((cara = 'tiket') or (not didengar))) not valid,
   check (((cardinality(keperluan) > 0) and (keperluan <@ array['mengusulkan', 'melengkapi', 'menerima_kabar']))),
   check (kode_desa ~ '^[0-9]{10}$'),
-  constraint persetujuan_nomor_hari check (((nomor_hari >= 1) and (nomor_hari <= 100))) not valid,
-  constraint persetujuan_nomor_terbuka check (((nomor_terbuka >= 1) and (nomor_terbuka <= 300))) not valid,
+  constraint persetujuan_nomor_hari check (((nomor_hari >= 1) and (nomor_hari <= 1000))) not valid,
+  constraint persetujuan_nomor_terbuka check (((nomor_terbuka >= 1) and (nomor_terbuka <= 3000))) not valid,
+  constraint persetujuan_serah check (((pemegang_id is null) or (lembaga_id is not null))) not valid,
+  constraint persetujuan_tempat check (((nomor_hari is not null) = ((urutan = 1) and (cara <> 'tiket')))) not valid,
   constraint persetujuan_bertugas foreign key (pendamping_id, hari, kode_kecamatan, kode_kabkota)
       references pendamping_hari(pendamping_id, hari, kode_kecamatan, kode_kabkota),
   constraint persetujuan_individu foreign key (individu_id, kode_kabkota) references individu(individu_id, kode_kabkota),
@@ -2989,23 +3007,37 @@ create table persetujuan (
 );
 create index persetujuan_alamat on persetujuan (alamat_bi) where (alamat_bi is not null);
 create index persetujuan_berkas on persetujuan (bukti_bi) where (bukti_bi is not null);
+create index persetujuan_disegel on persetujuan (kode_kabkota) where ((segel = 2) and (not tersegel)
+    and (dicabut_pada is null));
+create index persetujuan_lembaga on persetujuan (lembaga_id) where (lembaga_id is not null);
 create index persetujuan_orang on persetujuan (individu_id);
 create index persetujuan_telepon on persetujuan (telepon_bi) where (telepon_bi is not null);
+create policy akhiri on persetujuan for update to setara_pekerja using (dicabut_pada is null)
+    with check ((dicabut_lewat = 'petugas') or ((dicabut_pada is null) and (bantuan is not null)));
 create policy baca on persetujuan for select using likely((dalam_lingkup(kode_kabkota, null)
-    and case when (not oleh_pendamping()) then perkara_tampak(perkara_id) else (pendamping_id = pendamping_sesi()) end
+    and case when (not oleh_pendamping()) then perkara_tampak(perkara_id) else (((coalesce(pemegang_id,
+      pendamping_id) = pendamping_sesi()) or (lembaga_id = lembaga_sesi())) and (dicabut_pada is null)
+      and (sampai > ((jam() at time zone 'Asia/Jakarta'))::date) and ((segel < 2) or (tersegel is not false))) end
       and segel_tampak(segel)));
 create policy bebaskan on persetujuan for update using likely(current_user = 'setara_pekerja')
-    with check (nomor_terbuka is null);
+    with check ((nomor_terbuka is null) and (current_user = 'setara_pekerja'));
+create policy beri on persetujuan for insert with check (dalam_lingkup(kode_kabkota, kode_desa) and (cara = 'tiket')
+    and (peran_sesi() = any (array['pembuat', 'subjek'])) and (not oleh_pendamping()) and perkara_tampak(perkara_id)
+      and baru_saja(waktu) and (sampai > hari) and (dicabut_pada is null));
 create policy buat on persetujuan for insert with check (dalam_lingkup(kode_kabkota, kode_desa)
     and (pendamping_id = pendamping_sesi()) and baru_saja(waktu) and (sampai > hari) and (dicabut_pada is null)
-      and (nomor_terbuka is not null));
+      and ((nomor_terbuka is not null) or (urutan > 1)) and (cara <> 'tiket') and perkara_tampak(perkara_id));
 create policy cabut on persetujuan for update using (dalam_lingkup(kode_kabkota, kode_desa)
     and (not oleh_pendamping()) and (dicabut_pada is null) and (current_user <> 'setara_pekerja'))
-      with check baru_saja(dicabut_pada);
+      with check (baru_saja(dicabut_pada) and (not oleh_pendamping()));
 create policy hapus_orang on persetujuan for update to setara_pekerja using menghapus();
-grant update (bukti_sidik, telepon_bi, alamat_bi, bukti_bi, nomor_terbuka) on persetujuan to setara_pekerja;
+create policy serahkan on persetujuan for update to setara_petugas using (dalam_lingkup(kode_kabkota, null)
+    and oleh_pendamping() and (lembaga_id = lembaga_sesi()) and (dicabut_pada is null)) with check (oleh_pendamping()
+      and (lembaga_id = lembaga_sesi()) and (dicabut_pada is null));
+grant update (bukti_sidik, telepon_bi, alamat_bi, bukti_bi, nomor_terbuka, dicabut_pada, dicabut_lewat, tersegel,
+    klien_bi, klien_nik_bi, bantuan) on persetujuan to setara_pekerja;
 grant select on persetujuan to setara_pekerja, setara_petugas;
-grant insert, update (dicabut_pada, dicabut_lewat) on persetujuan to setara_petugas;
+grant insert, update (dicabut_pada, dicabut_lewat, pemegang_id) on persetujuan to setara_petugas;
 
 create table dampingan_perubahan (
   perkara_id uuid not null,
@@ -3020,7 +3052,7 @@ create table dampingan_perubahan (
   constraint dampingan_perubahan_sehari unique (pendamping_id, hari, nomor_hari, kode_kabkota),
   check ((kode_kabkota = left(kode_desa, 4))),
   check (kode_desa ~ '^[0-9]{10}$'),
-  constraint dampingan_perubahan_nomor check (((nomor_hari >= 1) and (nomor_hari <= 100))) not valid,
+  constraint dampingan_perubahan_nomor check (((nomor_hari >= 1) and (nomor_hari <= 1000))) not valid,
   constraint dampingan_perubahan_bertugas foreign key (pendamping_id, hari, kode_kecamatan, kode_kabkota)
       references pendamping_hari(pendamping_id, hari, kode_kecamatan, kode_kabkota),
   constraint dampingan_perubahan_perkara foreign key (perkara_id, kode_kabkota)
@@ -3059,6 +3091,7 @@ create table panggilan_balik (
   hari date generated always as ((waktu at time zone 'Asia/Jakarta')::date) stored,
   kode_kabkota text not null,
   hasil_telepon text,
+  urutan smallint default 1 not null,
   primary key (perkara_id, kode_kabkota),
   constraint panggilan_balik_cara check ((cara = any (array['telepon', 'kunjungan', 'tertulis', 'video']))) not valid,
   check ((hasil = any (array['sesuai', 'tidak_sesuai', 'tidak_terhubung']))),
@@ -3068,8 +3101,8 @@ create table panggilan_balik (
   constraint panggilan_hasil check ((num_nulls(cara, hasil, petugas_id, tugas, waktu) = any (array[0, 5]))),
   constraint panggilan_bertugas foreign key (petugas_id, peran, tugas, hari, kode_kabkota)
       references penugasan_hari(petugas_id, peran, kode_wilayah, hari, kode_kabkota),
-  constraint panggilan_persetujuan foreign key (perkara_id, kode_kabkota)
-      references persetujuan(perkara_id, kode_kabkota)
+  constraint panggilan_persetujuan foreign key (perkara_id, urutan, kode_kabkota)
+      references persetujuan(perkara_id, urutan, kode_kabkota)
 );
 create policy baca on panggilan_balik for select using (dalam_lingkup(kode_kabkota, null) and (not oleh_pendamping()));
 create policy buat on panggilan_balik for insert with check (dalam_lingkup(kode_kabkota, null)
@@ -3092,7 +3125,7 @@ create table isian (
   created_at timestamptz default jam() not null,
   disentuh timestamptz default jam() not null,
   primary key (kode_bi),
-  check ((jenis = any (array['usul', 'sanggah', 'aduan', 'berhenti']))),
+  check ((jenis = any (array['usul', 'sanggah', 'aduan', 'berhenti', 'dampingan']))) not valid,
   check ((octet_length(kode_bi) = 16)),
   constraint isian_tanda_terima check (((tanda_terima_enc is null) = (dikirim is null)))
 );
@@ -9444,3 +9477,7 @@ begin
   insert into public.ringkas_basi (basi_id, tentang, waktu, kode_kabkota) values (id, ids, kini, kabkota);
 end $$;
 -- may call it: setara_pekerja
+
+create or replace function lembaga_sesi() returns uuid language sql stable parallel safe
+    return (nullif(current_setting('app.lembaga', true), ''))::uuid;
+-- may call it: everybody

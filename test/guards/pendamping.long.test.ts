@@ -7,7 +7,7 @@ import { sessionOf } from '../../src/fieldwork/pendamping/run-pendamping.ts'
 import { createCase } from '../support/cases.ts'
 import { createTestDatabase } from '../support/database.ts'
 import { createPendampingForTest, dampingi, dampinganOf } from '../support/citizen/pendamping.ts'
-import { actor, createRegency, DESA } from '../support/regency.ts'
+import { actor, createRegency, DESA, WINDOW_OPEN } from '../support/regency.ts'
 import {
   assertGuard,
   constraint,
@@ -66,12 +66,12 @@ const some = (run: () => Promise<number[]>) => async () => {
   if ((await run()).at(-1) === 0) throw Object.assign(new Error('no row'), DENIED)
 }
 
-test('refuses a 301st open case and a 101st one on one day, whatever number is used', async () => {
-  await attempt({ nomor_terbuka: 300, nomor_hari: 100 })()
+test('refuses a 3,001st open case and a 1,001st one on one day, whatever number is used', async () => {
+  await attempt({ nomor_terbuka: 3000, nomor_hari: 1000 })()
   const open = await constraint(testDb, 'persetujuan', 'persetujuan_nomor_terbuka')
-  await assertGuard(testDb, attempt({ nomor_terbuka: 301 }), unfit('persetujuan_nomor_terbuka'), open)
+  await assertGuard(testDb, attempt({ nomor_terbuka: 3001 }), unfit('persetujuan_nomor_terbuka'), open)
   const day = await constraint(testDb, 'persetujuan', 'persetujuan_nomor_hari')
-  await assertGuard(testDb, attempt({ nomor_hari: 101 }), unfit('persetujuan_nomor_hari'), day)
+  await assertGuard(testDb, attempt({ nomor_hari: 1001 }), unfit('persetujuan_nomor_hari'), day)
   const none = await policyPart(testDb, 'persetujuan', 'buat', '(nomor_terbuka IS NOT NULL)')
   await assertGuard(testDb, attempt({ nomor_terbuka: null }), DENIED, none)
 })
@@ -83,7 +83,7 @@ test('a number that is in use cannot be used again', async () => {
   await assertGuard(testDb, attempt({ nomor_hari: 1 }), taken('persetujuan_sehari'), day)
 })
 
-test('refuses a 101st correction on one day, a number that is in use, and one in another companion’s name', async () => {
+test('refuses a 1,001st correction on one day, a number that is in use, and one in another companion’s name', async () => {
   const correct =
     (change: Readonly<Record<string, unknown>>, session = of(ningsih, aminah.perkara_id)) =>
     async () => {
@@ -99,9 +99,9 @@ test('refuses a 101st correction on one day, a number that is in use, and one in
         ...(change['twice'] ? [insert(made.perkara_id)] : []),
       ])
     }
-  await correct({ nomor_hari: 100 })()
+  await correct({ nomor_hari: 1000 })()
   const day = await constraint(testDb, 'dampingan_perubahan', 'dampingan_perubahan_nomor')
-  await assertGuard(testDb, correct({ nomor_hari: 101 }), unfit('dampingan_perubahan_nomor'), day)
+  await assertGuard(testDb, correct({ nomor_hari: 1001 }), unfit('dampingan_perubahan_nomor'), day)
   const used = await constraint(testDb, 'dampingan_perubahan', 'dampingan_perubahan_sehari')
   await assertGuard(testDb, correct({ twice: true }), taken('dampingan_perubahan_sehari'), used)
   const name = await policyPart(testDb, 'dampingan_perubahan', 'buat', '(pendamping_id = pendamping_sesi())')
@@ -219,6 +219,36 @@ test('a companion cannot withdraw a consent, and nobody can undo a withdrawal', 
       ),
       DENIED,
     )
+})
+
+test('a coordinator reads and hands over only consents in force that cover her organisation, and withdraws none', async () => {
+  const shared = { ...dampinganOf('x').persetujuan, isShared: true }
+  const { perkara_id } = await dampingi(
+    regency,
+    berkas,
+    yusuf,
+    dampinganOf('Bu Iroh', { persetujuan: shared }),
+  )
+  const lead = { ...of(ningsih, perkara_id), lembaga: ningsih.lembaga_id }
+  const hand: Sql = ['update persetujuan set pemegang_id = $1', ningsih.pendamping_id]
+  const read: Sql = ['select from persetujuan']
+  assert.deepEqual(await direct(testDb, lead, [read, hand]), [1, 1])
+  assert.deepEqual(await direct(testDb, of(ningsih, perkara_id), [read, hand]), [0, 0])
+  const revoke: Sql = [`update persetujuan set dicabut_pada = jam(), dicabut_lewat = 'loket'`]
+  await assert.rejects(direct(testDb, lead, [revoke]), DENIED)
+  await testDb.setJam(`${shared.sampai}T00:00:00+07:00`)
+  for (const session of [lead, of(yusuf, perkara_id)])
+    assert.deepEqual(await direct(testDb, session, [read]), [0])
+  await testDb.setJam(WINDOW_OPEN)
+  await direct(testDb, actor('budi'), [[`${revoke[0]} where perkara_id = $1`, perkara_id]], { keep: true })
+  assert.deepEqual(await direct(testDb, lead, [read, hand]), [0, 0])
+})
+
+test('a companion cannot write a consent as if the client had given it on her own page', async () => {
+  const own = { cara: 'tiket', saksi_enc: null, nomor_hari: null, nomor_terbuka: null, didengar: true }
+  await assert.rejects(attempt({ ...own, urutan: 2 }), DENIED)
+  const heard = await constraint(testDb, 'persetujuan', 'persetujuan_didengar')
+  await assertGuard(testDb, attempt({ didengar: true }), unfit('persetujuan_didengar'), heard)
 })
 
 test('the system chooses call-backs and the verifikator records the answer; a companion sees none', async () => {

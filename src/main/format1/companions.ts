@@ -66,8 +66,9 @@ export const COMPANIONS: readonly Part[] = [
     // The hashes of telephone and address keep their old key: they still show which of these consents share one.
     select: `select usulan_id as perkara_id, persetujuan_id as _old_id, individu_id, individu_id as _subject, pendamping_id, kode_desa,
         keperluan, sampai, bahasa, cara, saksi_enc, bukti_sidik, telepon_bi, alamat_bi, waktu, hari as _hari, nomor_hari,
-        nomor_terbuka, dicabut_pada, dicabut_lewat, kode_kabkota
-      from persetujuan`,
+        nomor_terbuka, dicabut_pada, dicabut_lewat, kode_kabkota,
+        (select u.jalur = 'khusus' from usulan u where u.usulan_id = p.usulan_id) as tersegel
+      from persetujuan p`,
     prepare: noteDays,
     convert: convertConsent,
   }),

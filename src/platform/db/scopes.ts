@@ -115,6 +115,8 @@ export const SCOPE = {
     (held) => ({ ...widen(held, 'app.kabkota', [kode_kabkota]), 'app.diteruskan': pertolongan_id }),
   /** A companion's own rows; null makes it the client's session. */
   pendamping: (pendamping_id: string | null): Scope => ({ 'app.pendamping': pendamping_id ?? '' }),
+  /** A companion reads the cases that her consents join to, where a list of a thousand ids would be parsed for each row. */
+  consentedCases: { 'app.peran': 'sistem', 'app.desa': '' },
   /** The forms with these hashes. Their planner profile comes along, which saves each page of a form a round trip. */
   drafts: (hashes: readonly Buffer[]): Scope => ({
     'app.isian': hashes.map((hash) => hash.toString('hex')).join(),

@@ -39,6 +39,8 @@ export interface Actor {
   perkara?: readonly string[]
   individu?: readonly string[]
   pendamping?: string
+  /** The organisation whose coordinator she is. */
+  lembaga?: string
   /** A companion types for the citizen. The database is not told. */
   isPendamping?: true
   /** Nobody has confirmed whose key or token this is, so it does not count as another human. */
@@ -154,6 +156,7 @@ export function sessionSettings(actor: Actor): Readonly<Record<`app.${string}`, 
     'app.kabar_aduan': 'ya',
     'app.kabar_anggaran': 'ya',
     'app.utang_ubahan': 'ya',
+    ...(actor.lembaga && { 'app.lembaga': actor.lembaga }),
     ...(actor.isUnconfirmed && { 'app.belum_diakui': 'ya' }),
     ...(actor.ditelaah && { 'app.ditelaah': actor.ditelaah.ids.join() }),
     ...(mitra && { 'app.mitra': mitra.mitra_id, 'app.kolom': mitra.kolom.join() }),

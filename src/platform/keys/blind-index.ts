@@ -9,6 +9,7 @@ export type BlindField =
   | 'pin'
   | 'isian'
   | 'alamat'
+  | 'klien'
   | 'berkas'
   | 'undian'
   | 'foto'

@@ -1756,6 +1756,7 @@ export const COLUMNS = {
     hari: 'date',
     kode_kabkota: 'text',
     hasil_telepon: 'text',
+    urutan: 'smallint',
   },
   panggilan_janji: {
     hari: 'date',
@@ -2084,6 +2085,7 @@ export const COLUMNS = {
     ditangguhkan: 'timestamp with time zone',
     kode_kabkota: 'text',
     created_at: 'timestamp with time zone',
+    koordinator: 'boolean',
   },
   pendamping_daftar: {
     kode_hash: 'bytea',
@@ -2706,6 +2708,17 @@ export const COLUMNS = {
     dicabut_lewat: 'text',
     kode_kabkota: 'text',
     segel: 'smallint',
+    urutan: 'smallint',
+    tiket: 'text',
+    lembaga_id: 'uuid',
+    pemegang_id: 'uuid',
+    tersegel: 'boolean',
+    didengar: 'boolean',
+    unggahan_id: 'uuid',
+    klien_enc: 'bytea',
+    klien_bi: 'bytea',
+    klien_nik_bi: 'bytea',
+    bantuan: 'jsonb',
   },
   pertemuan: {
     pertemuan_id: 'uuid',
@@ -3462,6 +3475,7 @@ export const COLUMNS = {
     asal_pin_bi: 'bytea',
     lewat: 'text',
     kunci: 'text',
+    boleh_baca: 'boolean',
   },
   tiket_gagal: {
     tiket: 'text',

@@ -300,6 +300,7 @@ export const TABLES_BY_OWNER: Readonly<Record<string, readonly string[]>> = {
 const SHARED: readonly string[] = Object.values({
   people: ['individu', 'individu_versi', 'nik_indeks', 'peristiwa_penting'],
   deaths: ['kematian', 'kematian_anggota', 'kematian_keterangan'],
+  consents: ['persetujuan'],
   families: ['keluarga', 'anggota_keluarga', 'hunian', 'desil'],
   cases: ['perkara', 'peristiwa', 'tiket', 'pelaku', 'paraf', 'catatan', 'pencatatan'],
   officers: ['petugas', 'penugasan', 'penugasan_hari', 'audit'],

@@ -139,13 +139,19 @@ export const CASES: Declarations = {
     stays: 'alasan_sanggahan',
   },
   persetujuan: {
-    keyed: { records: 'saksi_enc' },
+    keyed: { records: 'saksi_enc klien_enc' },
+    stays: 'tiket',
     rewritten: {
       rows: ofPerson,
       to: {
         telepon_bi: null,
         alamat_bi: null,
         bukti_bi: null,
+        klien_bi: null,
+        klien_nik_bi: null,
+        bantuan: null,
+        // her record is sealed now, which then ends the consent
+        tersegel: sql`false`,
         bukti_sidik: sql`case when bukti_sidik is not null then sha256('') end`,
       },
     },

@@ -103,7 +103,7 @@ async function findLists(
   return rows.map(({ id }) => id)
 }
 
-/** The minutes of meetings that decided on the person, their receipt sheets, and the documents of records that moved their case together with others. */
+/** The minutes of meetings that decided on the person, their receipt sheets and signed consents, and the documents of records that moved their case together with others. */
 async function findListRecords({ tx }: Act, { records, cases }: Sought): Promise<Pick<Taken, 'nama'>[]> {
   const { rows } = await sql<Pick<Taken, 'nama'>>`
     select m.berkas as nama from peristiwa e
@@ -112,6 +112,8 @@ async function findListRecords({ tx }: Act, { records, cases }: Sought): Promise
     union select c.berkas from peristiwa e
     join pencatatan c on c.pencatatan_id = e.pencatatan_id and c.kode_kabkota = e.kode_kabkota
     where e.perkara_id = any (${cases}::uuid[]) and c.untuk = '' and c.berkas is not null
+    union select encode(bukti_sidik, 'hex') from persetujuan
+    where individu_id = any (${records}::uuid[]) and cara = 'daftar' and bukti_sidik <> sha256('')
     union select berkas from anggaran_foto where tercantum && ${records}::uuid[]
     union select c.berkas from padan_berkas p
     join pencatatan c on c.pencatatan_id = p.pencatatan_id and c.kode_kabkota = p.kode_kabkota
