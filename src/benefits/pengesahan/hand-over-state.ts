@@ -66,16 +66,16 @@ export async function findHandOver(
   return rows[0] ?? { menunggu: [], diserahkan: [], tanggal: null }
 }
 
-/** Where an endorsed, open case is on its way to the absent ministry. Null: it is about a programme of the regency, and stays here. */
-export async function findDelivery(
+/** Where endorsed, open cases are on their way to the absent ministry. One about a programme of the regency stays here, and is left out. */
+export async function findDeliveries(
   act: Act,
-  { perkara_id, kode_kabkota }: Pick<PerkaraRow, 'perkara_id' | 'kode_kabkota'>,
-): Promise<'belum_diserahkan' | 'diserahkan' | null> {
-  const { rows } = await sql<{ waits: boolean }>`
-    select ${isUndelivered} as waits from perkara p
-    where p.perkara_id = ${perkara_id} and p.kode_kabkota = ${kode_kabkota} and ${isForMinistry}`.execute(
-    act.tx,
-  )
-  if (!rows[0]) return null
-  return rows[0].waits ? 'belum_diserahkan' : 'diserahkan'
+  kode_kabkota: string,
+  cases: readonly Pick<PerkaraRow, 'perkara_id'>[],
+): Promise<ReadonlyMap<string, 'belum_diserahkan' | 'diserahkan'>> {
+  if (cases.length === 0) return new Map()
+  const { rows } = await sql<{ perkara_id: string; waits: boolean }>`
+    select p.perkara_id, ${isUndelivered} as waits from perkara p
+    where p.perkara_id = any (${cases.map(({ perkara_id }) => perkara_id)}::uuid[])
+      and p.kode_kabkota = ${kode_kabkota} and ${isForMinistry}`.execute(act.tx)
+  return new Map(rows.map(({ perkara_id, waits }) => [perkara_id, waits ? 'belum_diserahkan' : 'diserahkan']))
 }

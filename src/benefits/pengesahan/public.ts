@@ -23,7 +23,7 @@ export {
   nameOfKegiatan,
 } from './pengesahan.ts'
 export { countNamed, isSignatory, peopleOfListSql } from './read-listed.ts'
-export { findShown } from './shown-status.ts'
+export { findOnTheirWay, findShown } from './shown-status.ts'
 
 // The letter and its annex
 export { defineLampiran } from './surat/export-lampiran.ts'

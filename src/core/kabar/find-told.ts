@@ -25,18 +25,32 @@ export async function findOfficePrint(
  * When the decision reached the person with its reason. Null when this is not known, so the deadline has not started. A later
  * notice, such as a correction, does not stand in for the one with the reason: both must have arrived.
  */
-export async function findTold(
-  act: Act,
-  { perkara_id, individu_id }: { perkara_id: string; individu_id: string | null },
-): Promise<Date | null> {
-  const { rows } = await sql<{ told: Date | null; hasReason: boolean }>`
-    select ${TOLD_AT} as told, ${IS_CLOSED} as "hasReason" from kabar k
-    where individu_id = ${individu_id}::uuid and perkara_id = ${perkara_id} and status <> 'batal'
+export async function findTold(act: Act, perkara: Noticed): Promise<Date | null> {
+  return (await findToldBulk(act, [perkara])).get(perkara.perkara_id) ?? null
+}
+
+interface Noticed {
+  perkara_id: string
+  individu_id: string | null
+}
+
+/** The same for many cases. Those whose time has not started are left out. */
+export async function findToldBulk(act: Act, cases: readonly Noticed[]): Promise<ReadonlyMap<string, Date>> {
+  const people = new Map(cases.map(({ perkara_id, individu_id }) => [perkara_id, individu_id]))
+  const { rows } = await sql<Noticed & { told: Date | null; hasReason: boolean }>`
+    select perkara_id, individu_id, ${TOLD_AT} as told, ${IS_CLOSED} as "hasReason" from kabar k
+    where individu_id = any (${[...people.values()]}::uuid[]) and perkara_id = any (${[...people.keys()]}::uuid[])
+      and status <> 'batal'
     order by created_at desc`.execute(act.tx)
-  const [newest] = rows
-  const decision = rows.find(({ hasReason }) => hasReason) ?? newest
-  if (!newest?.told || !decision?.told) return null
-  return newest.told > decision.told ? newest.told : decision.told
+  const own = rows.filter(({ perkara_id, individu_id }) => people.get(perkara_id) === individu_id)
+  const found = new Map<string, Date>()
+  for (const [perkara_id, notices] of Map.groupBy(own, (one) => one.perkara_id)) {
+    const [newest] = notices
+    const decision = notices.find(({ hasReason }) => hasReason) ?? newest
+    if (newest?.told && decision?.told)
+      found.set(perkara_id, newest.told > decision.told ? newest.told : decision.told)
+  }
+  return found
 }
 
 /**

@@ -4,7 +4,7 @@ import { insertRows } from '../../platform/db/insert-rows.ts'
 import { findSeorangBulk } from '../../core/penduduk/merged-store.ts'
 import { type Aid, type Decided, findAid } from '../../benefits/penetapan/public.ts'
 import type { Perkara, PerkaraRow } from '../../core/perkara/perkara-store.ts'
-import { findDaysOff } from '../../core/periode/holidays.ts'
+import { findDaysOffBulk } from '../../core/periode/holidays.ts'
 import { addWorkingDays, dateOf, monthOf } from '../../core/periode/wib.ts'
 import type { Keberatan } from './details.ts'
 
@@ -13,7 +13,14 @@ export const KEBERATAN_WORKDAYS = 30
 
 /** The last day on which a decision can be contested that reached the person at this time. */
 export async function findLastDay(act: Act, kode_kabkota: string, told: Date): Promise<string> {
-  return addWorkingDays(dateOf(told), KEBERATAN_WORKDAYS, await findDaysOff(act, kode_kabkota, told))
+  return (await findLastDays(act, kode_kabkota, [told]))[0] ?? ''
+}
+
+/** The same for many decisions of a regency. */
+export async function findLastDays(act: Act, kode_kabkota: string, told: readonly Date[]): Promise<string[]> {
+  const starts = told.map((waktu) => ({ kode_kabkota, waktu }))
+  const daysOffOf = await findDaysOffBulk(act, starts)
+  return starts.map((start) => addWorkingDays(dateOf(start.waktu), KEBERATAN_WORKDAYS, daysOffOf(start)))
 }
 
 /** Who waits for a fact was not refused, and who is counted next month needs no appeal. */
