@@ -29,7 +29,7 @@ export { findTries, VISIT_OF } from './kunjungan/visit-people.ts'
 export { findVisitVillages, type VisitVillage, WAITING } from './kunjungan/visit-villages.ts'
 
 // What a visit found, and its follow-up
-export { excludeSender } from './kunjungan/exclude-sender.ts'
+export { recordSenderAnswer } from './kunjungan/exclude-sender.ts'
 export { recordVisitFacts } from './kunjungan/record-visit-facts.ts'
 export { lookFotoKiriman, lookTemuan } from './kunjungan/look-temuan.ts'
 export {

@@ -9,7 +9,7 @@ import { requirePhoneForCalls } from '../../core/perkara/known-phone.ts'
 import { Catatan } from '../../core/perkara/fields.ts'
 import { usulan } from '../../intake/usulan/public.ts'
 import { VISIT_FACTS } from '../../records/individu/public.ts'
-import { excludeSender } from './kunjungan/exclude-sender.ts'
+import { recordSenderAnswer } from './kunjungan/exclude-sender.ts'
 import { recordVisitFacts } from './kunjungan/record-visit-facts.ts'
 import { isAbsentSql } from './kunjungan/tindak-lanjut-store.ts'
 import { CONFIRMING, MEETING, recordMeetings } from './pertemuan/record-meetings.ts'
@@ -106,10 +106,15 @@ async function recordPersonal(act: Act, { perkara, input }: Visit & { input: Per
   const { individu_id } = perkara
   if (individu_id === null) return
   const tanggal = lastDayOf(input.kunjungan)
-  if (input.pengirim_boleh_baca === false)
-    await excludeSender(act, { individu_id, tanggal, telepon: input.telepon })
   const heard = { peristiwa_id: uuidFrom(input.peristiwa_id, individu_id), individu_id, tanggal }
   const isWitnessed = input.hasil === 'ditemui' && input.dijawab_sendiri !== false
+  const mayRead = input.pengirim_boleh_baca
+  if (mayRead !== undefined)
+    await recordSenderAnswer(
+      { ...act, isWitnessed },
+      { individu_id, tanggal, telepon: input.telepon },
+      mayRead,
+    )
   await recordVisitFacts({ ...act, isWitnessed }, heard, input)
 }
 

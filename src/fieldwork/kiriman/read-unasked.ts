@@ -1,6 +1,7 @@
 import type { Act } from '../../platform/audit/act.ts'
 import type { IndividuVersi } from '../../core/penduduk/individu.ts'
 import { findSentAsFamily } from '../../core/perkara/citizen/family-tickets.ts'
+import { findOpenSenders } from '../../intake/usulan/public.ts'
 import { findMissing } from '../../records/individu/public.ts'
 import { FACT_QUESTIONS, PERSONAL_QUESTIONS, SENDER_QUESTION } from './instrumen/instrumen-anggota.ts'
 
@@ -16,6 +17,13 @@ export async function readUnasked(
     act,
     cases.map(({ perkara_id }) => perkara_id),
   )
+  const senders = await findOpenSenders(
+    act,
+    cases.map(({ individu_id }) => individu_id),
+  )
+  const sentByOthers = sentAsFamily.union(
+    new Set(senders.filter(({ isAccompanied }) => isAccompanied).map(({ perkara_id }) => perkara_id)),
+  )
   const casesOf = Map.groupBy(cases, ({ individu_id }) => individu_id)
   return (fakta) => {
     const own = casesOf.get(fakta.individu_id) ?? []
@@ -24,7 +32,7 @@ export async function readUnasked(
       return name === 'nik' || own.length === 0 ? [] : [FACT_QUESTIONS[name].nama]
     })
     // the number on record may be the sender's
-    if (own.some(({ perkara_id }) => sentAsFamily.has(perkara_id)))
+    if (own.some(({ perkara_id }) => sentByOthers.has(perkara_id)))
       asked.push(SENDER_QUESTION.nama, FACT_QUESTIONS.telepon.nama)
     return PERSONAL_QUESTIONS.map(({ nama }) => nama).filter((nama) => !asked.includes(nama))
   }

@@ -23,6 +23,23 @@ export async function findAskedPrograms(
   return rows
 }
 
+/** The open proposals of these people. `isAccompanied`: a companion has filed it, and says that he may read its result. */
+export async function findOpenSenders(
+  { tx }: Pick<Act, 'tx'>,
+  records: readonly string[],
+): Promise<{ perkara_id: string; isAccompanied: boolean }[]> {
+  if (records.length === 0) return []
+  const { rows } = await sql<{ perkara_id: string; isAccompanied: boolean }>`
+    select p.perkara_id, exists (select from persetujuan s
+      where s.perkara_id = p.perkara_id and s.kode_kabkota = p.kode_kabkota and s.cara <> 'tiket'
+        and s.dicabut_pada is null and 'menerima_kabar' = any (s.keperluan)) as "isAccompanied"
+    from perkara p join usulan u on u.perkara_id = p.perkara_id and u.kode_kabkota = p.kode_kabkota
+    where p.individu_id = any (${records}::uuid[]) and ${inRegency(tx, 'p')} and p.tenggat is not null`.execute(
+    tx,
+  )
+  return rows
+}
+
 /** A row for each open proposal of these people that is not secret. One that asks for no aid has no programme. */
 export async function findOpenlyAsked(
   { tx }: Pick<Act, 'tx'>,

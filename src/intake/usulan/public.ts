@@ -26,6 +26,7 @@ export {
   findAskingFor,
   findOpenlyAsked,
   findOpenRequest,
+  findOpenSenders,
   findProgramsInStatus,
   findReceiptLines,
   type Proposed,

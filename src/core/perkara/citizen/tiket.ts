@@ -134,9 +134,15 @@ async function findTiket(act: Act, list: readonly NewTiket[]): Promise<Map<strin
   return new Map(rows.map((row) => [keyOf(row), row.tiket]))
 }
 
-/** A PIN of six digits. It can't be calculated without the keystore. */
-function pinOf(keystore: Keystore, { pin, kiriman_id, sebagai }: NewTiket): string | null {
-  if (pin !== undefined) return pin
+function pinOf(keystore: Keystore, one: NewTiket): string | null {
+  return one.pin === undefined ? findFirstPin(keystore, one) : one.pin
+}
+
+/** The PIN with which a ticket is made, unless its holder chose one. It can't be calculated without the keystore. */
+export function findFirstPin(
+  keystore: Keystore,
+  { kiriman_id, sebagai }: Pick<NewTiket, 'kiriman_id' | 'sebagai'>,
+): string {
   return drawPin((round) => keystore.blindIndex('pin', `${kiriman_id}/${sebagai}/${round}`))
 }
 
@@ -176,6 +182,17 @@ export async function issuePin(
   const jenis = jenisOf(kind.jenis, 'issuePin')
   await recordAudit(act, { jenis, kode_kabkota, subject_id: subjectOf(kind, perkara), perkara_id, isi: {} })
   return { perkara_id, tiket, pin }
+}
+
+/** Ends the PINs that the makers of these cases hold. One that an officer has issued since stays. */
+export async function endMakersPins(
+  { tx }: Act,
+  kode_kabkota: string,
+  perkaraIds: readonly string[],
+): Promise<void> {
+  await sql`update tiket set pin_bi = null
+    where perkara_id = any (${perkaraIds}::uuid[]) and kode_kabkota = ${kode_kabkota} and sebagai = 'pembuat'
+      and pin_sendiri is not false`.execute(tx)
 }
 
 /** Six digits that are not easy to guess: no row like 123456 or 987654, and nothing repeated like 222222 or 121212. */

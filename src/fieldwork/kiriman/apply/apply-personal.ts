@@ -1,7 +1,7 @@
 import type { Act } from '../../../platform/audit/act.ts'
 import { readPhoneNumber } from '../../../platform/lib/fields/phone-number.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
-import { excludeSender, recordVisitFacts } from '../../../benefits/verifikasi/public.ts'
+import { recordSenderAnswer, recordVisitFacts } from '../../../benefits/verifikasi/public.ts'
 import { attemptBagian, type Bagian } from '../bagian.ts'
 import { FACT_QUESTIONS, SENDER_QUESTION } from '../instrumen/instrumen-anggota.ts'
 import type { Jawaban } from '../instrumen/instrumen.ts'
@@ -22,7 +22,8 @@ export async function applyPersonal(
   answers: Jawaban,
 ): Promise<Bagian[]> {
   const telepon = readPhoneNumber(textOf(answers, FACT_QUESTIONS.telepon.nama) ?? '') ?? undefined
-  if (answers[SENDER_QUESTION.nama] === false) await excludeSender(act, { individu_id, tanggal, telepon })
+  const mayRead = answers[SENDER_QUESTION.nama]
+  if (typeof mayRead === 'boolean') await recordSenderAnswer(act, { individu_id, tanggal, telepon }, mayRead)
   const bagian: Bagian[] = []
   for (const [part, names] of Object.entries(PARTS)) {
     const said = names.flatMap((name) => {

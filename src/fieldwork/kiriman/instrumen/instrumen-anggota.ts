@@ -47,14 +47,14 @@ export const FACT_QUESTIONS = {
   },
 } as const satisfies Readonly<Record<string, Soal>>
 
-/** A task skips it unless the sender of her proposal said that he is family. */
+/** A task skips it unless the sender of her proposal said that he is family, or is a companion. */
 export const SENDER_QUESTION: Soal = {
   nama: 'pengirim_boleh_baca',
-  teks: 'Pengirim usulannya mengaku keluarga. Bolehkah pengirim itu membaca hasil dan bantuannya?',
+  teks: 'Usulannya dikirim keluarga atau pendamping. Bolehkah pengirim itu membaca hasil dan bantuannya?',
   petunjuk:
     'Tanyakan kepadanya sendiri, jauh dari pengirimnya. Untuk anak, tanyakan walinya. Bila ia tidak tahu siapa pengirimnya, pilih "Tidak boleh".',
   jenis: 'ya_tidak',
-  kata: ['Boleh', 'Tidak boleh, atau bukan keluarganya'],
+  kata: ['Boleh', 'Tidak boleh, atau tidak dikenalnya'],
   jika: AT_HOME,
 }
 
