@@ -1,7 +1,6 @@
 import type { Feature } from '../../core/perkara/declare-feature.ts'
 import { PERAN_PANGGILAN, recordPanggilan, callBacksWork } from './callback/callback-store.ts'
 import { CALLBACK_JOB, drawAllCallbacks } from './pendamping-jobs.ts'
-import type { PendampingDeps } from './pendamping-routes.tsx'
 import { revokeConsent } from './client/revoke-persetujuan.ts'
 import {
   accreditLembaga,
@@ -19,14 +18,16 @@ import {
   lookLembaga,
 } from './lembaga/look-lembaga.ts'
 import {
+  appointCoordinator,
   endPendamping,
   invitePendamping,
+  relieveCoordinator,
   renewPendamping,
   restorePendamping,
   suspendPendamping,
 } from './lembaga/pendamping-acts.ts'
 
-export const feature: Feature<unknown, Pick<PendampingDeps, 'asal' | 'sharedCounts'>> = {
+export const feature: Feature = {
   acts: [
     revokeConsent,
     recordPanggilan,
@@ -40,6 +41,8 @@ export const feature: Feature<unknown, Pick<PendampingDeps, 'asal' | 'sharedCoun
     suspendPendamping,
     restorePendamping,
     endPendamping,
+    appointCoordinator,
+    relieveCoordinator,
   ],
   nouns: { lembaga: lookLembaga },
   choices: {
@@ -73,12 +76,6 @@ export const feature: Feature<unknown, Pick<PendampingDeps, 'asal' | 'sharedCoun
       run: () => drawAllCallbacks(deps, sistem),
     },
   }),
-  routes: async () => {
-    const { pendampingRoutes } = await import('./pendamping-routes.tsx')
-    return ({ db, keystore, wilayah, asal, berkas, sharedCounts }) => [
-      pendampingRoutes({ db, keystore, wilayah, asal, berkas, sharedCounts }),
-    ]
-  },
   officePages: async () => {
     const { panggilanPetugasRoutes } = await import('./callback/callback-page-routes.tsx')
     return ({ db, keystore, wilayah }) => [panggilanPetugasRoutes({ db, keystore, wilayah })]

@@ -16,7 +16,7 @@ const DAYS_BACK = 7
  * call-backs of past days. The seed is derived from the keystore, so nobody without the keys can predict it.
  */
 export async function drawAllCallbacks(setara: ActDeps, sistem: Actor): Promise<void> {
-  const regencies = await runAct(setara, sistem, findRegencies)
+  const regencies = await runAct(setara, sistem, findPendampingRegencies)
   for (const kode_kabkota of regencies)
     for (let back = DAYS_BACK; back >= 0; back--) {
       await runAct(setara, sistem, (act) => commitPanggilan(act, drawOf(act, kode_kabkota, back)))
@@ -35,7 +35,8 @@ function drawOf(act: Act, kode_kabkota: string, back: number): Draw {
   return { kode_kabkota, hari, benih }
 }
 
-async function findRegencies(act: Act): Promise<string[]> {
+/** Those that have an organisation. */
+export async function findPendampingRegencies(act: Act): Promise<string[]> {
   const { rows } = await sql<{ kode_kabkota: string }>`
     select distinct kode_kabkota from lembaga where ${inReach(act.tx)} order by kode_kabkota`.execute(act.tx)
   return rows.map((row) => row.kode_kabkota)

@@ -127,6 +127,15 @@ export async function suspendPendamping(act: Act, pendamping_id: string, kembali
   await recordPendamping(act, kembali ? 'pendamping.restore' : 'pendamping.suspend', pendamping_id, {})
 }
 
+/** Makes a companion the coordinator of her organisation, or ends that. It holds from her next request on. */
+export async function setCoordinator(act: Act, pendamping_id: string, koordinator: boolean): Promise<void> {
+  requireAllCopies(act.tx)
+  await sql`update pendamping set koordinator = ${koordinator} where pendamping_id = ${pendamping_id}`.execute(
+    act.tx,
+  )
+  await recordPendamping(act, 'pendamping.coordinate', pendamping_id, { koordinator })
+}
+
 /** Moves the end of a companion's term; `sampai` is the first day without it. */
 export async function endPendamping(act: Act, pendamping_id: string, sampai: string): Promise<void> {
   requireAllCopies(act.tx)

@@ -38,6 +38,7 @@ test('each form of consent needs evidence: two names, or a file that is not empt
   const plain: NewPersetujuan = {
     keperluan: ['mengusulkan'],
     sampai: '2027-01-01',
+    isShared: false,
     bahasa: 'id',
     cara: 'dua_saksi',
     saksi: [],

@@ -1,13 +1,39 @@
 import { DAY_MS, HOUR_MS } from '../../platform/lib/duration.ts'
+import { addDays } from '../../platform/lib/date.ts'
+import { splitWords } from '../../platform/lib/text/everyday.ts'
 import type { WilayahList } from '../../core/wilayah/wilayah.ts'
 
 /** Forms of consent; each leaves evidence that can be shown later. */
 export const WAYS = ['tanda_tangan', 'cap_jempol', 'rekaman_suara', 'video_isyarat', 'dua_saksi'] as const
-export type Way = (typeof WAYS)[number]
+/** `daftar`: she signed a list with others. `tiket`: she consented on her own page. */
+export type Way = (typeof WAYS)[number] | 'daftar' | 'tiket'
 
 /** What a companion may do for the client. */
 export const PURPOSE = ['mengusulkan', 'melengkapi', 'menerima_kabar'] as const
 export type Purpose = (typeof PURPOSE)[number]
+
+/** The client's two choices: to be accompanied to the end, or only to have her application sent. */
+export const CONSENT_CHOICES = ['semua', 'mengusulkan'] as const
+export type ConsentChoice = (typeof CONSENT_CHOICES)[number]
+
+/** What a client allows. */
+export interface ConsentTerms {
+  keperluan: readonly Purpose[]
+  /** The day after the last valid day, YYYY-MM-DD. */
+  sampai: string
+  /** The coordinator reads the case too, and a colleague may take it over. */
+  isShared: boolean
+}
+
+export function findConsentTerms(choice: ConsentChoice, today: string): ConsentTerms {
+  const keperluan = choice === 'semua' ? PURPOSE : (['mengusulkan'] as const)
+  return { keperluan, sampai: findConsentEnd(keperluan, today), isShared: choice === 'semua' }
+}
+
+/** A consent that is given or renewed today holds a year, and one that is only to propose three months. */
+export function findConsentEnd(keperluan: readonly Purpose[], today: string): string {
+  return addDays(today, (keperluan.length > 1 ? 365 : 90) + 1)
+}
 
 /** The most common languages for asking consent, by ISO 639 code and own name; the column accepts any code. */
 export const CONSENT_LANGUAGES: Readonly<Record<string, string>> = {
@@ -34,7 +60,10 @@ export interface Pendamping {
   nama: string
   /** The id as an officer, when the companion is also an officer. */
   petugas_id: string | null
+  lembaga_id: string
   lembaga: string
+  /** She reads the cases whose consent covers the organisation, and hands them to colleagues. */
+  koordinator: boolean
   kode_kabkota: string
   /** Codes of the districts where the organisation is accredited. */
   kecamatan: readonly string[]
@@ -46,7 +75,7 @@ export interface Pendamping {
  */
 export const MOST_A_DAY = 25
 /** The most that a head can set. The table `persetujuan` has no more places. */
-export const HIGHEST_A_DAY = 100
+export const HIGHEST_A_DAY = 1_000
 /** A companion may have the cases of this many full days open. */
 export const OPEN_DAYS = 3
 
@@ -56,6 +85,8 @@ export const CALLED_PER_10000 = 1_000
 export const GAP_MINUTES = 5
 /** Of a companion's cases of a day that stand out only by speed or address, this many are called back. */
 export const MOST_ALIKE = 3
+/** Of a file a tenth is called back, and no more than this. */
+export const MOST_CALLS_A_FILE = 30
 
 const IDLE_MS = 30 * 60_000
 const ABSOLUTE_MS = 12 * HOUR_MS
@@ -79,22 +110,28 @@ export function isUntilFit(sampai: string, today: string): boolean {
 }
 
 /** A client's consent, as the companion submits it. */
-export interface NewPersetujuan {
-  keperluan: readonly Purpose[]
-  /** The day after the last valid day, YYYY-MM-DD. */
-  sampai: string
+export interface NewPersetujuan extends ConsentTerms {
   bahasa: string
   cara: Way
   /** Names of the two witnesses, for `dua_saksi`. */
   saksi: readonly string[]
   /** The photo, recording or video, unchanged. */
   bukti: Uint8Array | null
+  /** The name of the stored scan, for `daftar`. */
+  berkas?: string
 }
 
 /** Is there the evidence that this form of consent needs? */
-export function hasBukti({ cara, saksi, bukti }: NewPersetujuan): boolean {
+export function hasBukti({ cara, saksi, bukti, berkas }: Omit<NewPersetujuan, keyof ConsentTerms>): boolean {
+  if (cara === 'daftar') return berkas !== undefined
   if (cara === 'dua_saksi') return saksi.length === 2 && saksi.every((nama) => nama.trim() !== '')
   return bukti !== null && bukti.length > 0
+}
+
+/** Two different people, of whom neither is the companion. */
+export function areWitnesses(saksi: readonly string[], { nama }: Pick<Pendamping, 'nama'>): boolean {
+  const names = [...saksi, nama].map((one) => splitWords(one).join(' '))
+  return new Set(names).size === 3 && saksi.every((one) => /\p{L}/u.test(one))
 }
 
 /** The villages where the organisation is accredited, by name. */

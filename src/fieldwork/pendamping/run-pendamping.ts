@@ -1,43 +1,75 @@
-import { sql } from 'kysely'
 import type { Actor } from '../../platform/db/transaction.ts'
-import { runTx } from '../../platform/db/transaction.ts'
 import { type Act, type ActDeps, runAct } from '../../platform/audit/act.ts'
-import { freePlaces, type Limits, readLimits } from './client/persetujuan-store.ts'
+import { readTiket } from '../../platform/lib/codes/crockford.ts'
+import { Problem } from '../../platform/lib/problem.ts'
+import { type ClientCase, listClientCases, nameClients, type TypedClient } from './client/client-store.ts'
+import { freePlaces, type Limits, readLimits } from './client/limits-store.ts'
+import { endSealedConsents } from './client/persetujuan-store.ts'
 import type { Pendamping } from './pendamping.ts'
 
+export type NamedClient = ClientCase & TypedClient
+
 /**
- * Runs an act for a companion: a citizen's session (`pembuat`, not an officer) within the organisation's districts,
- * limited to the cases and people with a valid consent. Row-level security hides all others.
+ * Runs an act for a companion: a citizen's session (`pembuat`, not an officer) within the organisation's districts. It reads
+ * her consents that are in force, and no case or person.
  */
 export async function runPendamping<T>(
   deps: ActDeps,
   pendamping: Pendamping,
   fn: (act: Act) => Promise<T>,
 ): Promise<T> {
-  const actor = { ...sessionOf(pendamping), pendamping: pendamping.pendamping_id }
-  const clients = await runTx(deps.db, actor, async (tx) => {
-    const { rows } = await sql<{ perkara_id: string; individu_id: string }>`
-      select perkara_id, individu_id from persetujuan
-      where dicabut_pada is null and sampai > (jam() at time zone 'Asia/Jakarta')::date`.execute(tx)
-    return rows
+  await runAsRegency(deps, pendamping, (act) => endSealedConsents(act, pendamping.kode_kabkota))
+  return runAct(deps, ownSessionOf(pendamping), fn)
+}
+
+/**
+ * One client by her ticket. Problem perkara.tidak_ada when the ticket does not exist, belongs to somebody else, or the
+ * consent has ended; the caller can't tell which.
+ */
+export function getClient(deps: ActDeps, pendamping: Pendamping, typed: string): Promise<NamedClient> {
+  return runPendamping(deps, pendamping, async (act) => {
+    const [client] = await nameClients(act, await listClientCases(act, pendamping, readTiket(typed) ?? ''))
+    if (!client) throw new Problem('perkara.tidak_ada')
+    return client
   })
-  return runAct(
-    deps,
-    {
-      ...actor,
-      perkara: clients.map((row) => row.perkara_id),
-      individu: clients.map((row) => row.individu_id),
-    },
-    fn,
-  )
+}
+
+/**
+ * Acts for a client who allows more than to propose, in a session that has her case and her record. Problem
+ * perkara.tidak_ada for anybody else.
+ */
+export async function runForClient<T>(
+  deps: ActDeps,
+  pendamping: Pendamping,
+  typed: string,
+  fn: (act: Act, client: NamedClient) => Promise<T>,
+): Promise<T> {
+  const client = await getClient(deps, pendamping, typed)
+  if (!client.mayComplete) throw new Problem('perkara.tidak_ada')
+  const actor = { ...ownSessionOf(pendamping), perkara: [client.perkara_id], individu: [client.individu_id] }
+  return runAct(deps, actor, (act) => fn(act, client))
 }
 
 /** A companion's limits now, without the cases that have ended. */
 export async function findLimits(deps: ActDeps, pendamping: Pendamping): Promise<Limits> {
-  const { pendamping_id } = pendamping
+  await runAsRegency(deps, pendamping, (act) => endSealedConsents(act, pendamping.kode_kabkota))
   await freePlaces(deps.db, pendamping)
-  const actor = { ...sessionOf(pendamping), pendamping: pendamping_id }
-  return runAct(deps, actor, (act) => readLimits(act, pendamping_id))
+  return runAct(deps, ownSessionOf(pendamping), (act) => readLimits(act, pendamping.pendamping_id))
+}
+
+/** For what only the system may write about a regency's consents. */
+export function runAsRegency<T>(
+  deps: ActDeps,
+  { kode_kabkota }: Pick<Pendamping, 'kode_kabkota'>,
+  fn: (act: Act) => Promise<T>,
+): Promise<T> {
+  return runAct(deps, { petugas_id: null, peran: 'sistem', tugas: [], kabkota: kode_kabkota, desa: '' }, fn)
+}
+
+/** The session that row-level security knows as hers. */
+function ownSessionOf(pendamping: Pendamping): Actor {
+  const { pendamping_id, lembaga_id, koordinator } = pendamping
+  return { ...sessionOf(pendamping), pendamping: pendamping_id, ...(koordinator && { lembaga: lembaga_id }) }
 }
 
 /** The session of a companion: like a citizen's, limited to the organisation's districts. */

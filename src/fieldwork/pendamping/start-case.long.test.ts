@@ -19,11 +19,13 @@ import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { findCatatan } from '../../core/perkara/catatan.ts'
 import { getRow } from '../../core/perkara/perkara-store.ts'
 import { usulan } from '../../intake/usulan/steps.ts'
-import { getClientCase, listClientCases } from './client/client-store.ts'
+import { listClientCases, nameClients } from './client/client-store.ts'
+import { followCase } from '../../channels/companion/case/follow-case.ts'
+import { readClientList } from '../../channels/companion/list/filters.ts'
+import { CASE_ACTS } from '../../main/assembly/features.ts'
 import { pausePendamping } from './pendamping-command.ts'
 import { revokeConsent, revokePersetujuan } from './client/revoke-persetujuan.ts'
-import { runPendamping } from './run-pendamping.ts'
-import { startDampingan } from './start-case.ts'
+import { getClient, runPendamping } from './run-pendamping.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())
@@ -35,7 +37,9 @@ const yusuf = await createPendampingForTest(regency, 'Pak Yusuf')
 before(() => testDb.setJam(WINDOW_OPEN))
 
 const namesOf = async (pendamping = ningsih) =>
-  (await runPendamping(setara, pendamping, listClientCases)).map((kasus) => kasus.nama)
+  (
+    await runPendamping(setara, pendamping, async (a) => nameClients(a, await listClientCases(a, pendamping)))
+  ).map((kasus) => kasus.nama)
 
 test('a client gets their own ticket, and only their companion sees the case', async () => {
   const receipt = await dampingi(regency, berkas, ningsih, dampinganOf('Bu Sariyem'))
@@ -43,34 +47,26 @@ test('a client gets their own ticket, and only their companion sees the case', a
   assert.equal(own?.perkara_id, receipt.perkara_id)
   assert.deepEqual(await namesOf(), ['Bu Sariyem'])
   assert.deepEqual(await namesOf(yusuf), [])
-  const kasus = await runPendamping(setara, ningsih, (a) => getClientCase(a, receipt.tiket))
-  assert.equal(kasus.nama, 'Bu Sariyem')
-  assert.deepEqual(
-    kasus.langkah.map((row) => row.tindakan),
-    ['submitUsulan'],
-  )
+  assert.equal((await getClient(setara, ningsih, receipt.tiket)).nama, 'Bu Sariyem')
 })
 
 test('a form sent twice is one case, and its PIN is not shown again', async () => {
-  const again = startDampingan(setara, { berkas, pendamping: ningsih }, dampinganOf('Bu Sariyem'))
-  assert.equal(await again, null)
+  await assert.rejects(dampingi(regency, berkas, ningsih, dampinganOf('Bu Sariyem')), /without a receipt/)
   assert.deepEqual(await namesOf(), ['Bu Sariyem'])
 })
 
 test('a ticket of somebody else, an unknown ticket and an empty one get the same answer', async () => {
   const receipt = await dampingi(regency, berkas, yusuf, dampinganOf('Pak Made'))
   for (const tiket of [receipt.tiket, '000000000000', 'x'])
-    await assert.rejects(
-      runPendamping(setara, ningsih, (a) => getClientCase(a, tiket)),
-      { code: 'perkara.tidak_ada' },
-    )
+    await assert.rejects(getClient(setara, ningsih, tiket), { code: 'perkara.tidak_ada' })
 })
 
-test('a companion’s session can read only its own clients', async () => {
+test('a companion’s session reads its own consents, and no case or person', async () => {
   const seen = await runPendamping(setara, ningsih, async ({ tx }) => {
     const count = async (table: string) =>
       (await sql<{ n: number }>`select count(*)::int as n from ${sql.table(table)}`.execute(tx)).rows[0]?.n
     return {
+      persetujuan: await count('persetujuan'),
       individu: await count('individu'),
       versi: await count('individu_versi'),
       perkara: await count('perkara'),
@@ -79,8 +75,15 @@ test('a companion’s session can read only its own clients', async () => {
       panggilan: await count('panggilan_balik'),
     }
   })
-  // two cases of the client: the proposal, and the help to get an identity number
-  assert.deepEqual(seen, { individu: 1, versi: 0, perkara: 2, usulan: 1, audit: 0, panggilan: 0 })
+  assert.deepEqual(seen, {
+    persetujuan: 1,
+    individu: 0,
+    versi: 0,
+    perkara: 0,
+    usulan: 0,
+    audit: 0,
+    panggilan: 0,
+  })
 })
 
 test('the evidence is encrypted with the client’s key, and decrypts to the original file', async () => {
@@ -180,10 +183,7 @@ test('the client withdraws with ticket and PIN: the companion sees nothing more,
   const fresh = await revoke()
   assert.equal(fresh.tiket, tiket)
   assert.equal((await namesOf()).includes('Ibu Ratmi'), false)
-  await assert.rejects(
-    runPendamping(setara, ningsih, (a) => getClientCase(a, tiket)),
-    { code: 'perkara.tidak_ada' },
-  )
+  await assert.rejects(getClient(setara, ningsih, tiket), { code: 'perkara.tidak_ada' })
   assert.equal(await openTicket(setara, tiket, pin), null, 'the PIN that the companion saw')
   assert.ok(await openTicket(setara, tiket, fresh.pin))
   await assert.rejects(revoke(), { code: 'persetujuan.tidak_ada' }, 'nothing is left to take back')
@@ -232,9 +232,9 @@ test('a companion does not read "sent" before the hand-over to an absent ministr
   await step(regency, perkara_id, 'hendra', 'recordPengesahan', 'disahkan')
   await step(regency, perkara_id, 'sistem', 'sendBatch', 'dikirim')
   const read = async () => {
-    const kasus = await runPendamping(setara, pendamping, (a) => getClientCase(a, tiket))
-    const [listed] = await runPendamping(setara, pendamping, listClientCases)
-    return [kasus.status, listed?.status, kasus.langkah.at(-1)?.tindakan]
+    const { own } = await followCase({ ...setara, caseActs: CASE_ACTS }, pendamping, tiket)
+    const [listed] = await runPendamping(setara, pendamping, (a) => readClientList(a, pendamping))
+    return [own.status, listed?.shown, own.steps.at(-1)?.tindakan]
   }
   assert.deepEqual(await read(), ['dikirim', 'dikirim', 'sendBatch'])
   await runWithout(regency)

@@ -1,168 +1,160 @@
-import { createHash } from 'node:crypto'
 import { sql } from 'kysely'
 import { type Act, type ActDeps, runAct } from '../../platform/audit/act.ts'
-import { enterScope, SCOPE } from '../../platform/db/scopes.ts'
-import { seal } from '../../platform/keys/cipher.ts'
-import type { FileStore } from '../../platform/keys/file-store.ts'
-import type { SubjectKey } from '../../platform/keys/keys.ts'
-import { getSubjectKey } from '../../platform/keys/keys-store.ts'
+import { enterScope, SCOPE, withScope } from '../../platform/db/scopes.ts'
+import { sidikOf } from '../../platform/keys/file-store.ts'
+import { openedSubjectKey, openSubjectKeys } from '../../platform/keys/keys-store.ts'
 import { canonicalJson } from '../../platform/lib/codes/jcs.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { findSensitive } from '../../core/form/sensitive-text.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { BAHASA } from '../../platform/lib/words/words.ts'
 import { findSameForPublic, type Same } from '../../core/penduduk/search/find-same.ts'
-import { NOT_ASKED, type IndividuFakta } from '../../core/penduduk/individu.ts'
-import { tickedKriteria } from '../../core/penduduk/keluarga/keluarga.ts'
-import { getRow } from '../../core/perkara/perkara-store.ts'
-import type { Receipt } from '../../core/perkara/citizen/tiket.ts'
-import { dateOf } from '../../core/periode/wib.ts'
-import { describeCover, proposeIndividu, writeForm } from '../../intake/usulan/public.ts'
-import type { Need } from '../../core/form/need-question.ts'
-import { findDangers } from '../../core/bahaya/find-dangers.ts'
-import { readAnggota } from '../../core/penduduk/anggota/read-anggota.ts'
-import { requireServed } from '../../core/wilayah/require-served.ts'
-import { hasBukti, isUntilFit, type Pendamping, type NewPersetujuan } from './pendamping.ts'
-import {
-  findPlaces,
-  freePlaces,
-  insertPersetujuan,
-  notePendampingDay,
-  type PersetujuanTersegel,
-} from './client/persetujuan-store.ts'
-import { sessionOf } from './run-pendamping.ts'
-import type { ProtectionWish } from '../../core/form/protection-question.ts'
-import { type HeadAnswer, nameHead } from '../../core/penduduk/anggota/name-head.ts'
+import { type IndividuFakta, shownName } from '../../core/penduduk/individu.ts'
+import { findFirstPin, pinIndex, type Receipt } from '../../core/perkara/citizen/tiket.ts'
 import { recordMaker } from '../../core/perkara/amend-cases.ts'
+import { dateOf } from '../../core/periode/wib.ts'
+import { proposeIndividu, type UsulIndividu } from '../../intake/usulan/public.ts'
+import { requireServed } from '../../core/wilayah/require-served.ts'
+import {
+  type ConsentTerms,
+  hasBukti,
+  isUntilFit,
+  type Pendamping,
+  type NewPersetujuan,
+} from './pendamping.ts'
+import { sealTypedClient } from './client/client-store.ts'
+import { hashClient } from './client/hash-client.ts'
+import { findPlaces, freePlaces, notePendampingDay, type Places } from './client/limits-store.ts'
+import { insertPersetujuan, type StoredConsent } from './client/persetujuan-store.ts'
+import { sealEvidence } from './client/seal-evidence.ts'
+import { runPendamping, sessionOf } from './run-pendamping.ts'
 
-/** What a companion states about a client. */
-export type Klien = Pick<
-  IndividuFakta,
-  | 'nama_lengkap'
-  | 'nik'
-  | 'tanggal_lahir'
-  | 'presisi_tanggal'
-  | 'jenis_kelamin'
-  | 'telepon'
-  | 'alamat'
-  | 'kode_desa'
->
-
-export interface NewClientCase extends ProtectionWish, HeadAnswer {
-  /** Created with the form: the same form sent twice gives one case. */
-  id: string
-  klien: Klien
+/** A family's proposal as a form or a file states it, with the consent. */
+export interface ClientFiling {
+  usul: UsulIndividu
   persetujuan: NewPersetujuan
-  /** A `khusus` case is never on a list that other officers can read. */
-  jalur: 'langsung' | 'khusus'
-  catatan?: string
-  /** The others in the family, one on each line: "Siti, 8 tahun, anak". */
-  anggota?: string
-  /** How the client wants to be met. It seals nobody. */
-  needs?: readonly Need[]
-  /** What the client finds very hard to do, as codes of RANAH. */
-  kesulitan?: readonly string[]
-}
-
-interface Deps {
-  berkas: FileStore
-  pendamping: Pendamping
+  /** The file that it came with. */
+  unggahan_id?: string
 }
 
 /**
- * A companion submits a client's case together with the consent, in one transaction. For everybody else it looks like
+ * A companion submits clients' cases together with their consents, in one transaction. For everybody else each looks like
  * a citizen's own case, with the same rows and the same audit entries; only the statement, encrypted with the
- * client's key, contains a hash of the consent. Returns the client's ticket and PIN, or null when the form was sent
- * before: the PIN belongs to the client, so the companion sees it only once. Problems: catatan.peka,
- * persetujuan.bukti_kosong, persetujuan.sampai_salah, pendamping.di_luar_wilayah, pendamping.belum_masuk,
+ * client's key, contains a hash of the consent. Returns ticket and PIN of those that were not sent before. Problems:
+ * catatan.peka, persetujuan.bukti_kosong, persetujuan.sampai_salah, pendamping.di_luar_wilayah, pendamping.belum_masuk,
  * pendamping.penuh, pendamping.sehari.
  */
 export async function startDampingan(
-  setara: ActDeps,
-  deps: Deps,
-  input: NewClientCase,
-): Promise<Receipt | null> {
-  const { pendamping } = deps
-  const perkara_id = caseOf(pendamping, input.id)
-  await freePlaces(setara.db, pendamping)
-  await notePendampingDay(setara.db, sessionOf(pendamping), pendamping.pendamping_id)
-  return runAct(setara, { ...sessionOf(pendamping), perkara: [perkara_id] }, async (act) => {
-    requireFit(act, pendamping, input)
+  deps: ActDeps,
+  pendamping: Pendamping,
+  list: readonly ClientFiling[],
+): Promise<Receipt[]> {
+  const perkara = list.map(({ usul }) => usul.perkara_id)
+  await freePlaces(deps.db, pendamping)
+  await notePendampingDay(deps.db, sessionOf(pendamping), pendamping.pendamping_id)
+  return runAct(deps, { ...sessionOf(pendamping), perkara }, async (act) => {
+    const sent = await readFiled(act, perkara)
+    const fresh = list.filter(({ usul }) => !sent.has(usul.perkara_id))
+    if (fresh.length === 0) return []
+    for (const one of fresh) requireFit(act, pendamping, one)
+    const places = await findPlaces(act, pendamping.pendamping_id, fresh.length)
+    const receipts = await propose(act, pendamping, fresh)
+    const filed = await readFiled(act, perkara)
+    await openSubjectKeys(
+      act,
+      [...filed.values()].map(({ individu_id }) => individu_id),
+    )
+    const rows: StoredConsent[] = []
+    for (const [at, one] of fresh.entries()) {
+      const [made, place, receipt] = [filed.get(one.usul.perkara_id), places[at], receipts[at]]
+      if (!made || !place || !receipt) throw new Error('a proposal without a receipt')
+      rows.push(await sealConsent(act, pendamping, one, { ...made, ...place, tiket: receipt.tiket }))
+    }
     await enterScope(act, SCOPE.pendamping(pendamping.pendamping_id))
-    if (await isSent(act, pendamping, input.id)) return null
-    const places = await findPlaces(act, pendamping.pendamping_id)
-    await enterScope(act, SCOPE.pendamping(null))
-    const receipt = await propose(act, deps, input)
-    const persetujuan = await sealPersetujuan(act, deps, input)
-    await enterScope(act, SCOPE.pendamping(pendamping.pendamping_id))
-    await insertPersetujuan(act, { ...persetujuan, ...places })
-    await recordMaker(act, pendamping, perkara_id)
-    return receipt
+    await insertPersetujuan(act, rows)
+    for (const { perkara_id } of receipts) await recordMaker(act, pendamping, perkara_id)
+    return receipts
   })
 }
 
 /**
- * The case id for a companion's form. The companion's own id is part of it, so nobody can produce the id of another's
- * case.
+ * Tickets, first PINs and terms of those of these cases that she has filed today, for a print that was lost. One whose PIN
+ * has changed, whose consent has ended, or that a colleague has now, is left out.
  */
+export function findReceiptsAgain(
+  deps: ActDeps,
+  pendamping: Pendamping,
+  perkaraIds: readonly string[],
+): Promise<Map<string, Receipt & { terms: ConsentTerms }>> {
+  return runPendamping(deps, pendamping, async (act) => {
+    const { rows } = await withScope(act, SCOPE.consentedCases, () =>
+      sql<ConsentTerms & { perkara_id: string; tiket: string; kiriman_id: string; pin_bi: Buffer | null }>`
+        select p.perkara_id, p.keperluan, p.sampai, p.lembaga_id is not null as "isShared", t.tiket, t.kiriman_id, t.pin_bi
+        from persetujuan p join tiket t on t.tiket = p.tiket and t.kode_kabkota = p.kode_kabkota
+        where p.perkara_id = any (${perkaraIds}::uuid[]) and p.kode_kabkota = ${pendamping.kode_kabkota}
+          and p.pendamping_id = ${pendamping.pendamping_id} and p.pemegang_id is null
+          and p.nomor_hari is not null and p.hari = ${dateOf(act.now)}::date`.execute(act.tx),
+    )
+    return new Map(
+      rows.flatMap(({ perkara_id, tiket, kiriman_id, pin_bi, ...terms }) => {
+        const pin = findFirstPin(act.keystore, { kiriman_id, sebagai: 'pembuat' })
+        return pin_bi?.equals(pinIndex(act.keystore, tiket, pin))
+          ? [[perkara_id, { perkara_id, tiket, pin, terms }] as const]
+          : []
+      }),
+    )
+  })
+}
+
+/** The id of a case that a companion begins. Her own id is part of it, so nobody can produce the id of another's case. */
 export function caseOf({ pendamping_id }: Pick<Pendamping, 'pendamping_id'>, id: string): string {
   return uuidFrom('dampingan', pendamping_id, id)
 }
 
-function requireFit(act: Act, pendamping: Pendamping, { klien, persetujuan, catatan }: NewClientCase): void {
-  requireServed(act, klien.kode_desa)
-  if (catatan && findSensitive(catatan).length > 0) throw new Problem('catatan.peka')
+function requireFit(act: Act, pendamping: Pendamping, { usul, persetujuan }: ClientFiling): void {
+  const { kode_desa } = usul.fakta
+  requireServed(act, kode_desa)
+  if (findSensitive(usul.pesan ?? '').length > 0) throw new Problem('catatan.peka')
   if (!hasBukti(persetujuan)) throw new Problem('persetujuan.bukti_kosong')
   if (!isUntilFit(persetujuan.sampai, dateOf(act.now))) throw new Problem('persetujuan.sampai_salah')
-  if (!pendamping.kecamatan.includes(klien.kode_desa.slice(0, 6)))
-    throw new Problem('pendamping.di_luar_wilayah')
+  if (!pendamping.kecamatan.includes(kode_desa.slice(0, 6))) throw new Problem('pendamping.di_luar_wilayah')
 }
 
-/** Did this form become a case before? `act` is the companion's. */
-export async function isSent(act: Act, pendamping: Pendamping, id: string): Promise<boolean> {
-  const { rows } = await sql`select from persetujuan where perkara_id = ${caseOf(pendamping, id)}`.execute(
-    act.tx,
+interface Filed {
+  perkara_id: string
+  individu_id: string
+  jalur: string
+}
+
+async function readFiled(act: Act, ids: readonly string[]): Promise<Map<string, Filed>> {
+  const { rows } = await withScope(act, SCOPE.allCases, () =>
+    sql<Filed>`select perkara_id, individu_id, jalur from perkara
+      where perkara_id = any (${ids}::uuid[]) and kode_kabkota = ${act.actor.kabkota}`.execute(act.tx),
   )
-  return rows.length > 0
+  return new Map(rows.map((row) => [row.perkara_id, row]))
 }
 
-/** Creates the case in the same way as a citizen's own form. */
-async function propose(act: Act, { pendamping }: Deps, input: NewClientCase): Promise<Receipt> {
-  const { klien, jalur, catatan = '', anggota = '', kesulitan = [], nama_pilihan = null } = input
-  // nothing ticked means unknown, not that nothing is hard
-  const disabilitas = kesulitan.length > 0 ? [...kesulitan] : null
-  const fakta = { ...NOT_ASKED, nama_ibu_kandung: null, ...klien, nama_pilihan, disabilitas }
-  // only the message is searched for danger, so lines about the family that state one go with it
-  const pesan = [catatan, findDangers(anggota).length > 0 ? anggota : ''].join('\n').trim()
-  const [sama = null] = await findSameForPublic(act, [fakta])
-  const [receipt] = await proposeIndividu(act, [
-    {
-      ...{
-        perkara_id: caseOf(pendamping, input.id),
-        // a protected client who forgot to ask for secrecy gets a sealed record too
-        jalur: sama?.isSealed ? 'khusus' : jalur,
-        fakta,
-        kanal: 'web',
-        sumber_usulan: 'pendamping',
-        pengusul: 'diri',
-      },
-      ...describeCover(input),
-      jenis_usulan: 'masuk_dtks',
-      program: null,
-      no_kk: null,
-      bukti: [],
-      kriteria: tickedKriteria([]),
-      ...nameHead(readAnggota(anggota, dateOf(act.now)), input, dateOf(act.now)),
-      needs: input.needs,
+/** Creates the cases in the same way as a citizen's own form. */
+async function propose(act: Act, pendamping: Pendamping, list: readonly ClientFiling[]): Promise<Receipt[]> {
+  const found = await findSameForPublic(
+    act,
+    list.map(({ usul }) => usul.fakta),
+  )
+  const described: UsulIndividu[] = []
+  for (const [at, one] of list.entries()) {
+    const sama = found[at] ?? null
+    described.push({
+      ...one.usul,
+      // a protected client who forgot to ask for secrecy gets a sealed record too
+      jalur: sama?.isSealed ? 'khusus' : one.usul.jalur,
+      sumber_usulan: 'pendamping',
       kenal: 'tidak',
-      dipilih: await findKlien(act, fakta, sama),
-      ...(pesan && { pesan }),
-      bahasa: BAHASA.find((one) => one === input.persetujuan.bahasa),
-      pernyataan: sayStatement(pendamping, input),
-    },
-  ])
-  if (!receipt) throw new Error('a proposal without a receipt')
-  return receipt
+      dipilih: await findKlien(act, one.usul.fakta, sama),
+      bahasa: BAHASA.find((bahasa) => bahasa === one.persetujuan.bahasa),
+      pernyataan: addConsentHash(pendamping, one),
+    })
+  }
+  return proposeIndividu(act, described)
 }
 
 /**
@@ -178,70 +170,38 @@ async function findKlien(act: Act, fakta: IndividuFakta, sama: Same | null): Pro
 }
 
 /** The client's statement, with a hash of the consent. */
-function sayStatement(pendamping: Pendamping, input: NewClientCase): string {
-  const { klien, persetujuan, id, anggota, kesulitan = [], jalur, tersegel = '' } = input
-  const { bukti, keperluan, ...rest } = persetujuan
+function addConsentHash(pendamping: Pendamping, { usul, persetujuan }: ClientFiling): string {
+  const { bukti, keperluan, saksi, ...rest } = persetujuan
   const said = canonicalJson({
-    ...{ ...rest, keperluan: [...keperluan], saksi: [...rest.saksi] },
-    ...{
-      bukti: bukti && sha256(bukti),
-      pendamping: pendamping.pendamping_id,
-      perkara: caseOf(pendamping, id),
-    },
+    ...{ ...rest, keperluan: [...keperluan], saksi: [...saksi], bukti: bukti && sidikOf(bukti) },
+    ...{ pendamping: pendamping.pendamping_id, perkara: usul.perkara_id },
   })
-  const { kepala = '', nama_kepala = '', nik_kepala } = input
-  const hasHead = kepala !== '' || nama_kepala !== ''
-  const asked = { ...(hasHead && { tanya_kepala: 'ya' }), ...(nik_kepala && { ada_dewasa: 'ya' }) }
-  const answers = {
-    ...((anggota || nik_kepala) && { keadaan: { keadaan: '', anggota: anggota ?? '', ...asked } }),
-    ...(nik_kepala && { nik_kepala: { nik_kepala } }),
-    ...(hasHead && { kepala: { kepala, nama_kepala } }),
-    ...(kesulitan.length > 0 && { kesulitan: { kesulitan: kesulitan.join() } }),
-  }
-  return writeForm(klien, { persetujuan: sha256(Buffer.from(said)), jalur, tersegel }, answers)
+  const asked = { jalur: usul.jalur, tersegel: usul.tersegel ? 'ya' : '' }
+  return JSON.stringify({
+    ...JSON.parse(usul.pernyataan ?? '{}'),
+    persetujuan: sidikOf(Buffer.from(said)),
+    ...asked,
+  })
 }
 
-async function sealPersetujuan(
+async function sealConsent(
   act: Act,
-  { berkas, pendamping }: Deps,
-  { id, klien, persetujuan }: NewClientCase,
-): Promise<Omit<PersetujuanTersegel, 'nomor_hari' | 'nomor_terbuka'>> {
-  const { perkara_id, individu_id, kode_kabkota } = await getRow(act, caseOf(pendamping, id))
-  if (individu_id === null) throw new Error('a proposal about nobody')
-  const key = await getSubjectKey(act, individu_id)
-  const { saksi, bukti, ...rest } = persetujuan
-  const cell = { table: 'persetujuan', column: 'saksi_enc', id: perkara_id }
-  const hasWitnesses = rest.cara === 'dua_saksi'
-  const file = hasWitnesses ? null : bukti
+  { pendamping_id, lembaga_id, kode_kabkota }: Pendamping,
+  { usul, persetujuan, unggahan_id }: ClientFiling,
+  { jalur, ...made }: Filed & Places & { tiket: string },
+): Promise<StoredConsent> {
+  const { perkara_id, fakta, anggota = [] } = usul
+  const { keperluan, sampai, bahasa, cara, isShared } = persetujuan
+  const key = openedSubjectKey(act, made.individu_id)
+  const typed = { nama: shownName(fakta), orang: anggota.length + 1 }
   return {
-    ...{ ...rest, perkara_id, individu_id, kode_kabkota, kode_desa: klien.kode_desa },
-    pendamping_id: pendamping.pendamping_id,
-    saksi_enc: hasWitnesses ? act.keystore.encryptField(key, cell, JSON.stringify(saksi)) : null,
-    bukti_sidik: file && (await keepBukti(berkas.within(act.actor.kabkota), key, perkara_id, file)),
-    telepon_bi: hashOf(act, 'telepon', klien.telepon?.replace(/\D/g, '').replace(/^62/, '0')),
-    alamat_bi: hashOf(act, 'alamat', plainAddress(klien)),
-    bukti_bi: file && hashOf(act, 'berkas', sha256(file)),
+    ...{ ...made, urutan: 1, pendamping_id, kode_kabkota, kode_desa: fakta.kode_desa },
+    ...{ keperluan, sampai, bahasa, cara, didengar: false, bantuan: null, unggahan_id: unggahan_id ?? null },
+    // by what the form asked: that the register hides her must not show in what the coordinator sees
+    lembaga_id: isShared && usul.jalur !== 'khusus' ? lembaga_id : null,
+    tersegel: jalur === 'khusus',
+    klien_enc: sealTypedClient(act, key, perkara_id, typed),
+    ...(await sealEvidence(act, key, perkara_id, persetujuan)),
+    ...hashClient(act, fakta),
   }
-}
-
-const FILE_HEAD = Buffer.of(1)
-
-/** Stores the evidence encrypted with the client's key: deleting the key makes every copy unreadable. */
-async function keepBukti(berkas: FileStore, key: SubjectKey, id: string, bukti: Uint8Array): Promise<Buffer> {
-  const sealed = seal(key, `persetujuan\0bukti\0${id}\0${FILE_HEAD[0]}`, Buffer.from(bukti), FILE_HEAD)
-  return Buffer.from(await berkas.put(sealed, 'personKey'), 'hex')
-}
-
-/** A normalised address for comparison: letters and digits, within its village. */
-function plainAddress({ alamat, kode_desa }: Klien): string | undefined {
-  const plain = alamat?.toLowerCase().replace(/[^a-z0-9]/g, '')
-  return plain ? `${kode_desa}/${plain}` : undefined
-}
-
-function hashOf(act: Act, field: 'telepon' | 'alamat' | 'berkas', text: string | undefined): Buffer | null {
-  return text ? act.keystore.blindIndex(field, text) : null
-}
-
-function sha256(bytes: Uint8Array): string {
-  return createHash('sha256').update(bytes).digest('hex')
 }

@@ -16,6 +16,9 @@ export const LIMITS = {
   rescueBytes: 200_000_000,
   /** A companion's form with its proof of consent. */
   consentBytes: 15_000_000,
+  /** A companion's list of families. Its form carries it until it is sent. */
+  clientListBytes: 5_000_000,
+  clientFamilies: 1_000,
   /** An officer's form without a file. */
   formBytes: 1_000_000,
   /** A partner's message by the DCI standard. */
@@ -83,6 +86,8 @@ const WORDS: Readonly<Record<LimitName, readonly [what: string, unit: string, la
   fotoBytes: ['Ukuran foto', 'bita', 'Perkecil fotonya, lalu kirim lagi.'],
   rekamanBytes: ['Ukuran rekaman', 'bita', 'Buat rekaman yang lebih pendek, lalu kirim lagi.'],
   rescueBytes: ['Ukuran berkas penyelamat', 'bita', SPLIT],
+  clientListBytes: ['Ukuran berkas', 'bita', SPLIT],
+  clientFamilies: ['Jumlah keluarga', 'keluarga', SPLIT],
   consentBytes: ['Ukuran bukti persetujuan', 'bita', 'Perkecil berkasnya, lalu kirim lagi.'],
   formBytes: ['Ukuran isian', 'bita', SPLIT],
   messageBytes: ['Ukuran pesan', 'bita', SPLIT],

@@ -44,7 +44,7 @@ interface Row extends Omit<ReadableCall, 'akomodasi'> {
 const COLUMNS = sql`b.perkara_id, p.individu_id, t.tiket, p.kode_desa, b.sebab, b.created_at, b.hasil, b.cara, b.waktu,
   b.hasil_telepon, p.dicabut_pada is not null as "isDicabut", p.cara = 'video_isyarat' or p.bahasa = 'inl' as "isSigned"
   from panggilan_balik b
-  join persetujuan p on p.perkara_id = b.perkara_id and p.kode_kabkota = b.kode_kabkota
+  join persetujuan p on p.perkara_id = b.perkara_id and p.urutan = b.urutan and p.kode_kabkota = b.kode_kabkota
   join tiket t on t.perkara_id = b.perkara_id and t.kode_kabkota = b.kode_kabkota and t.sebagai = 'pembuat'`
 /** Clients who were not reached are called again. */
 const WAITS = sql`(b.hasil is null or b.hasil = 'tidak_terhubung')`

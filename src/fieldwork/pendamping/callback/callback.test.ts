@@ -7,13 +7,13 @@ import {
   createPendampingForTest,
   dampingi,
   dampinganOf,
+  type NewClientCase,
 } from '../../../../test/support/citizen/pendamping.ts'
 import { isDrawn } from '../../../core/perkara/sampel.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { commitPanggilan, drawPanggilan } from './draw-callbacks.ts'
 import { listPanggilan, recordPanggilan } from './callback-store.ts'
 import { drawAllCallbacks } from '../pendamping-jobs.ts'
-import type { NewClientCase } from '../start-case.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())

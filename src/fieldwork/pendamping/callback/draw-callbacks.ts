@@ -5,7 +5,7 @@ import { recordAudit } from '../../../platform/audit/audit-store.ts'
 import { insertRows } from '../../../platform/db/insert-rows.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { isDrawn } from '../../../core/perkara/sampel.ts'
-import { CALLED_PER_10000, GAP_MINUTES, MOST_ALIKE } from '../pendamping.ts'
+import { CALLED_PER_10000, GAP_MINUTES, MOST_ALIKE, MOST_CALLS_A_FILE } from '../pendamping.ts'
 
 export interface Draw {
   kode_kabkota: string
@@ -35,10 +35,14 @@ export async function drawPanggilan(act: Act, undian: Draw): Promise<number> {
   if (!(await isPromised(act, undian))) throw new Problem('benih.tidak_dijanjikan')
   const { kode_kabkota, hari, benih } = undian
   const cases = await findCasesOfDay(act, undian)
-  const spared = findSpared(cases, benih, await findContradicted(act, kode_kabkota))
-  const chosen = cases.flatMap(({ perkara_id, sebab }) => {
+  const doubted = await findContradicted(act, kode_kabkota)
+  const spared = findSpared(cases, benih, doubted)
+  const ofFiles = drawFromFiles(cases, benih)
+  const chosen = cases.flatMap(({ perkara_id, unggahan_id, sebab }) => {
     const standing = spared.has(perkara_id) ? [] : sebab
-    const all = isDrawn(benih, perkara_id, CALLED_PER_10000) ? [...sebab, 'undian'] : standing
+    const isLot =
+      unggahan_id === null ? isDrawn(benih, perkara_id, CALLED_PER_10000) : ofFiles.has(perkara_id)
+    const all = isLot ? [...sebab, 'undian'] : standing
     return all.length > 0 ? { perkara_id, sebab: all, created_at: act.now, kode_kabkota } : []
   })
   const added = await insertRows(act.tx, 'panggilan_balik', chosen, sql`do nothing`)
@@ -52,24 +56,47 @@ export async function drawPanggilan(act: Act, undian: Draw): Promise<number> {
 interface CaseOfDay {
   perkara_id: string
   pendamping_id: string
+  unggahan_id: string | null
   sebab: string[]
+}
+
+/** Of each file a tenth, up to a limit. Rows that stand out for more than their address come first. */
+function drawFromFiles(cases: readonly CaseOfDay[], benih: string): Set<string> {
+  const isOdd = ({ sebab }: CaseOfDay): number => Number(sebab.some((one) => !INNOCENT.includes(one)))
+  const rows = sortBySeed(
+    cases.filter(({ unggahan_id }) => unggahan_id !== null),
+    benih,
+  ).toSorted((a, b) => isOdd(b) - isOdd(a))
+  const drawn = [...Map.groupBy(rows, ({ unggahan_id }) => unggahan_id).values()].flatMap((own) =>
+    own.slice(0, Math.min(MOST_CALLS_A_FILE, Math.ceil((own.length * CALLED_PER_10000) / 10_000))),
+  )
+  return new Set(drawn.map(({ perkara_id }) => perkara_id))
+}
+
+function sortBySeed(cases: readonly CaseOfDay[], benih: string): CaseOfDay[] {
+  return cases
+    .map((one) => ({ one, lot: hashOf(benih + one.perkara_id) }))
+    .toSorted((a, b) => a.lot.compare(b.lot))
+    .map(({ one }) => one)
 }
 
 /** An honest companion causes these too, by typing from paper or in a hostel. */
 const INNOCENT: readonly string[] = ['cepat', 'tempat']
 
 /**
- * Of each companion's cases that have only innocent causes, the seed picks a few and spares the others. Nobody is
- * spared once a client has contradicted the companion.
+ * Of each companion's cases that have only innocent causes, the seed picks a few and spares the others. A file has its own
+ * draw. Nobody is spared once a client has contradicted the companion.
  */
 function findSpared(cases: readonly CaseOfDay[], benih: string, doubted: ReadonlySet<string>): Set<string> {
-  const alike = cases
-    .filter(({ sebab }) => sebab.length > 0 && sebab.every((one) => INNOCENT.includes(one)))
-    .filter(({ pendamping_id }) => !doubted.has(pendamping_id))
-    .toSorted((a, b) => hashOf(benih + a.perkara_id).compare(hashOf(benih + b.perkara_id)))
-  const byPendamping = Map.groupBy(alike, ({ pendamping_id }) => pendamping_id)
+  const trusted = cases.filter(({ pendamping_id }) => !doubted.has(pendamping_id))
+  const alike = trusted.filter(
+    ({ unggahan_id, sebab }) =>
+      unggahan_id === null && sebab.length > 0 && sebab.every((one) => INNOCENT.includes(one)),
+  )
+  const byPendamping = Map.groupBy(sortBySeed(alike, benih), ({ pendamping_id }) => pendamping_id)
+  const spared = [...byPendamping.values()].flatMap((own) => own.slice(MOST_ALIKE))
   return new Set(
-    [...byPendamping.values()].flatMap((own) => own.slice(MOST_ALIKE).map((one) => one.perkara_id)),
+    [...spared, ...trusted.filter(({ unggahan_id }) => unggahan_id !== null)].map((one) => one.perkara_id),
   )
 }
 
@@ -77,7 +104,7 @@ function findSpared(cases: readonly CaseOfDay[], benih: string, doubted: Readonl
 async function findContradicted(act: Act, kode_kabkota: string): Promise<Set<string>> {
   const { rows } = await sql<{ pendamping_id: string }>`
     select distinct p.pendamping_id from panggilan_balik b
-    join persetujuan p on p.perkara_id = b.perkara_id and p.kode_kabkota = b.kode_kabkota
+    join persetujuan p on p.perkara_id = b.perkara_id and p.urutan = b.urutan and p.kode_kabkota = b.kode_kabkota
     where b.kode_kabkota = ${kode_kabkota} and b.hasil = 'tidak_sesuai'`.execute(act.tx)
   return new Set(rows.map((row) => row.pendamping_id))
 }
@@ -88,15 +115,15 @@ async function findContradicted(act: Act, kode_kabkota: string): Promise<Set<str
  */
 async function findCasesOfDay(act: Act, { kode_kabkota, hari }: Draw): Promise<CaseOfDay[]> {
   const { rows } = await sql<CaseOfDay>`
-    select p.perkara_id, p.pendamping_id, array_remove(array[
-      case when exists (
+    select p.perkara_id, p.pendamping_id, p.unggahan_id, array_remove(array[
+      case when p.unggahan_id is null and exists (
         select from persetujuan b where b.pendamping_id = p.pendamping_id and b.kode_kabkota = p.kode_kabkota
-          and b.perkara_id <> p.perkara_id
+          and b.perkara_id <> p.perkara_id and b.nomor_hari is not null and b.unggahan_id is null
           and abs(extract(epoch from b.waktu - p.waktu)) < ${GAP_MINUTES * 60}) then 'cepat' end,
       ${standsOut('telepon_bi', 'telepon')}, ${standsOut('alamat_bi', 'tempat')}, ${standsOut('bukti_bi', 'berkas')}
     ], null) as sebab
     from persetujuan p
-    where p.kode_kabkota = ${kode_kabkota} and (p.hari = ${hari}::date or exists (
+    where p.kode_kabkota = ${kode_kabkota} and p.nomor_hari is not null and (p.hari = ${hari}::date or exists (
       select from persetujuan b
       where b.kode_kabkota = p.kode_kabkota and b.hari = ${hari}::date and b.individu_id <> p.individu_id
         and (b.telepon_bi = p.telepon_bi or b.alamat_bi = p.alamat_bi or b.bukti_bi = p.bukti_bi)))

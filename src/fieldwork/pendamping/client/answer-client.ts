@@ -2,9 +2,8 @@ import type { ActDeps } from '../../../platform/audit/act.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { getPerkara } from '../../../core/perkara/perkara-store.ts'
 import { completeUsulan } from '../../../intake/usulan/public.ts'
-import { getClientCase } from './client-store.ts'
 import type { Pendamping } from '../pendamping.ts'
-import { runPendamping } from '../run-pendamping.ts'
+import { runForClient } from '../run-pendamping.ts'
 
 /**
  * A companion answers for a client what an officer asked; the case goes on where it was. `id` was created with the form, so that
@@ -16,9 +15,8 @@ export function answerClient(
   tiket: string,
   { id, jawaban }: { id: string; jawaban: string },
 ): Promise<void> {
-  return runPendamping(deps, pendamping, async (act) => {
-    const { diminta, perkara_id } = await getClientCase(act, tiket)
-    if (diminta === null) throw new Problem('perkara.tidak_ada')
+  return runForClient(deps, pendamping, tiket, async (act, { status, perkara_id }) => {
+    if (status !== 'perlu_dilengkapi') throw new Problem('perkara.tidak_ada')
     const { perkara } = await getPerkara(act, [completeUsulan], perkara_id)
     const ke = completeUsulan.follow?.(perkara) ?? ''
     const [verdict] = await completeUsulan.call(act, {

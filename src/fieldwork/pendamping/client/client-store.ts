@@ -1,119 +1,142 @@
 import { sql } from 'kysely'
-import { takesCases } from '../../../platform/db/installation/layanan.ts'
-import { type Due, readDue } from '../../../core/perkara/read-due.ts'
 import type { Act } from '../../../platform/audit/act.ts'
-import { findShown } from '../../../benefits/pengesahan/public.ts'
-import { getSubjectKey } from '../../../platform/keys/keys-store.ts'
-import { readTiket } from '../../../platform/lib/codes/crockford.ts'
-import { Problem } from '../../../platform/lib/problem.ts'
-import { findFaktaBulk } from '../../../core/penduduk/open-individu.ts'
-import { wordsCell } from '../../../core/perkara/write-steps.ts'
-import { HIGHEST_A_DAY, OPEN_DAYS, type Way } from '../pendamping.ts'
-import { standsSql } from '../../../core/perkara/undo/standing.ts'
+import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
+import type { SubjectKey } from '../../../platform/keys/keys.ts'
+import { openSubjectKeys } from '../../../platform/keys/keys-store.ts'
 import { shownName } from '../../../core/penduduk/individu.ts'
+import { findFaktaBulk } from '../../../core/penduduk/open-individu.ts'
+import type { Reader } from '../../../core/perkara/citizen/audience.ts'
+import type { PerkaraRow } from '../../../core/perkara/perkara-store.ts'
+import { dateOf } from '../../../core/periode/wib.ts'
+import type { Pendamping } from '../pendamping.ts'
+import { IS_CLIENTS_TICKET, type StoredConsent } from './persetujuan-store.ts'
 
-/** A client's case as its companion may see it: without PIN, NIK and texts that were written only for the client. */
-export interface ClientCase extends Due {
-  tiket: string
-  jenis: string
-  nama: string
-  /** As the client reads it. */
-  status: string
-  periode: string
-  waktu: Date
-  sampai: string
-  cara: Way
-}
-
-interface Row extends Omit<ClientCase, 'nama' | keyof Due> {
-  tenggat: Date | null
-  perkara_id: string
-  individu_id: string
-  kode_kabkota: string
-  urutan: number
-  keperluan: string[]
-}
-
-// A refusal proposed by one officer is shown as the earlier status until a second officer has confirmed it.
-const OWN = sql`
-  select t.tiket, c.periode, p.waktu, p.sampai, p.cara, p.keperluan, c.tenggat, c.perkara_id, c.individu_id, c.urutan,
-    c.jenis, c.kode_kabkota, case when c.status = 'usul_tidak_layak' then 'terverifikasi_lapangan' else c.status end as status
-  from persetujuan p
-  join perkara c on c.perkara_id = p.perkara_id and c.kode_kabkota = p.kode_kabkota
-  join tiket t on t.perkara_id = p.perkara_id and t.kode_kabkota = p.kode_kabkota and t.sebagai = 'pembuat'
-  where c.perkara_id = any (perkara_sesi())`
-
-/** The cases in the companion's session: all open ones, then the newest that have ended. */
-export async function listClientCases(act: Act): Promise<ClientCase[]> {
-  const { rows } = await sql<Row>`${OWN}
-    order by c.tenggat is null, p.waktu desc limit ${HIGHEST_A_DAY * OPEN_DAYS}`.execute(act.tx)
-  return nameRows(act, rows)
-}
-
-export interface ClientStep {
-  tindakan: string
-  waktu: Date
-}
-
-/** One case with its steps. */
-export interface OpenClientCase extends ClientCase {
-  perkara_id: string
-  individu_id: string
-  langkah: ClientStep[]
-  /** What is missing, when the companion may complete it. */
-  diminta: string | null
-  /** The consent includes more than to propose: the companion may also complete the case, and ask for corrections. */
+/** A case whose consent is in force, as a companion's session finds it. */
+export interface ClientCase
+  extends Omit<PerkaraRow, 'individu_id'>,
+    Reader,
+    Pick<StoredConsent, 'individu_id' | 'tiket' | 'keperluan' | 'sampai' | 'cara' | 'klien_enc' | 'bantuan'> {
+  /** Who accompanies her now. */
+  pemegang_id: string
+  isShared: boolean
+  /** The reader is her companion, and not only the coordinator. */
+  isOwn: boolean
+  /** The reader may complete, correct and appeal. */
   mayComplete: boolean
+  /** She allows news: deadlines, and how far an appeal is. */
+  hasNews: boolean
+  /** She allows news, and somebody other than her companion has heard that from her. Only this opens reasons and aid. */
+  isHeard: boolean
+}
+
+/** What the companion typed. The register's name could tell that she was recorded before. */
+export interface TypedClient {
+  nama: string
+  /** How many people the family has; null where nobody typed that. */
+  orang: number | null
+}
+
+type Row = Omit<ClientCase, 'isOwn' | 'mayComplete' | 'hasNews' | 'isHeard'> & { isConfirmed: boolean }
+
+/** All cases that a companion may read, or the one with this ticket. Row-level security on the consents decides which. */
+export async function listClientCases(
+  act: Act,
+  pendamping: Pendamping,
+  tiket?: string,
+): Promise<ClientCase[]> {
+  const { pendamping_id, lembaga_id, kode_kabkota } = pendamping
+  const which =
+    tiket === undefined
+      ? sql`(p.pendamping_id = ${pendamping_id} or p.lembaga_id = ${lembaga_id})`
+      : sql`p.perkara_id = (select o.perkara_id from tiket o where o.tiket = ${tiket} and o.kode_kabkota = ${kode_kabkota})`
+  const { rows } = await withScope(act, SCOPE.consentedCases, () =>
+    sql<Row>`
+      select distinct on (p.perkara_id) c.perkara_id, c.akar_id, c.jenis, c.jalur, c.status, c.urutan, c.keluarga_id,
+        c.kode_desa, c.kode_kabkota, c.periode, c.kanal, c.tenggat, c.created_at, t.tiket, t.sebagai, t.pengusul,
+        p.individu_id, p.keperluan, p.sampai, p.cara, p.klien_enc, p.bantuan, p.lembaga_id is not null as "isShared",
+        coalesce(p.pemegang_id, p.pendamping_id) as pemegang_id,
+        case when p.cara = 'tiket' then p.didengar else t.boleh_baca is true end as "isConfirmed"
+      from persetujuan p
+      join perkara c on c.perkara_id = p.perkara_id and c.kode_kabkota = p.kode_kabkota
+      join tiket t on t.perkara_id = p.perkara_id and t.kode_kabkota = p.kode_kabkota and ${IS_CLIENTS_TICKET}
+      where p.kode_kabkota = ${kode_kabkota} and ${which}
+      order by p.perkara_id, p.urutan desc, t.created_at`.execute(act.tx),
+  )
+  const found = rows.filter((row) => row.pengusul !== 'lain' && (tiket === undefined || row.tiket === tiket))
+  const calls = await findCalled(act, kode_kabkota, found)
+  return found.map(({ isConfirmed, ...row }) => {
+    const [isOwn, hasNews] = [row.pemegang_id === pendamping_id, row.keperluan.includes('menerima_kabar')]
+    const isHeard = hasNews && ((row.cara === 'tiket' ? undefined : calls.get(row.perkara_id)) ?? isConfirmed)
+    return { ...row, isOwn, hasNews, isHeard, mayComplete: isOwn && row.keperluan.includes('melengkapi') }
+  })
 }
 
 /**
- * One of these cases by its ticket. Problem perkara.tidak_ada when the ticket does not exist, belongs to somebody
- * else, or the consent has ended; the caller can't tell which.
+ * For those who were called back and answered: whether they confirmed. A number from the companion's form may be an
+ * accomplice's, so a "yes" there counts for nothing. Only its effect may reach a companion.
  */
-export async function getClientCase(act: Act, typed: string): Promise<OpenClientCase> {
-  const { rows } = await sql<Row>`${OWN} and t.tiket = ${readTiket(typed) ?? ''}`.execute(act.tx)
-  const [row] = rows
-  const [kasus] = await nameRows(act, rows)
-  if (!row || !kasus) throw new Problem('perkara.tidak_ada')
-  const steps = await sql<ClientStep>`
-    select tindakan, waktu from peristiwa e
-    where perkara_id = ${row.perkara_id} and ke <> 'usul_tidak_layak' and ${standsSql()} order by urutan`.execute(
-    act.tx,
+async function findCalled(
+  act: Act,
+  kode_kabkota: string,
+  cases: readonly Row[],
+): Promise<Map<string, boolean>> {
+  const { rows } = await withScope(act, SCOPE.allCases, () =>
+    sql<{ perkara_id: string; isConfirmed: boolean }>`
+      select b.perkara_id, b.hasil = 'sesuai' as "isConfirmed" from panggilan_balik b
+      where b.perkara_id = any (${cases.map(({ perkara_id }) => perkara_id)}::uuid[]) and b.kode_kabkota = ${kode_kabkota}
+        and (b.hasil = 'tidak_sesuai' or b.hasil = 'sesuai' and (b.cara = 'kunjungan' or exists (select from persetujuan p
+          where p.perkara_id = b.perkara_id and p.urutan = b.urutan and p.kode_kabkota = b.kode_kabkota
+            and p.telepon_bi is null)))`.execute(act.tx),
   )
-  const { untrue } = await findShown(act, row, steps.rows)
-  const langkah = steps.rows.filter(({ tindakan }) => !untrue.includes(tindakan))
-  const mayComplete = row.keperluan.includes('melengkapi')
-  const diminta = mayComplete && row.status === 'perlu_dilengkapi' ? await findAsked(act, row) : null
-  const { perkara_id, individu_id } = row
-  return { ...kasus, perkara_id, individu_id, langkah, diminta, mayComplete }
+  return new Map(rows.map(({ perkara_id, isConfirmed }) => [perkara_id, isConfirmed]))
 }
 
-/** What is missing, in the officer's words. Only for a companion who may complete the case. */
-async function findAsked(act: Act, { perkara_id, individu_id }: Row): Promise<string | null> {
-  const { rows } = await sql<{ urutan: number; kata_enc: Buffer | null }>`
-    select urutan, kata_enc from peristiwa e where perkara_id = ${perkara_id} and ${standsSql()}
-    order by urutan desc limit 1`.execute(act.tx)
-  const [last] = rows
-  if (!last?.kata_enc) return null
-  return act.keystore.decryptField(
-    await getSubjectKey(act, individu_id),
-    wordsCell(perkara_id, last.urutan),
-    last.kata_enc,
-  )
+const cellOf = (id: string): Record<'table' | 'column' | 'id', string> => ({
+  table: 'persetujuan',
+  column: 'klien_enc',
+  id,
+})
+
+export function sealTypedClient(act: Act, key: SubjectKey, perkara_id: string, typed: TypedClient): Buffer {
+  return act.keystore.encryptField(key, cellOf(perkara_id), JSON.stringify(typed))
 }
 
-async function nameRows(act: Act, rows: readonly Row[]): Promise<ClientCase[]> {
-  const facts = await findFaktaBulk(
+/** The same cases with their names. A consent of an earlier version stored none, and has the register's. */
+export async function nameClients<T extends ClientCase>(
+  act: Act,
+  cases: readonly T[],
+): Promise<(T & TypedClient)[]> {
+  const keys = await openSubjectKeys(
     act,
-    rows.map((row) => row.individu_id),
+    cases.map(({ individu_id }) => individu_id),
   )
-  const cases: ClientCase[] = []
-  for (const row of rows) {
-    const { tiket, jenis, periode, waktu, sampai, cara } = row
-    const nama = shownName(facts.get(row.individu_id) ?? { nama_lengkap: '' })
-    const { status, hasDue } = await findShown(act, row, [])
-    const due = readDue(act.now, hasDue && takesCases(act, row.kode_kabkota) ? row.tenggat : null)
-    cases.push({ tiket, jenis, status, periode, waktu, sampai, cara, ...due, nama })
-  }
-  return cases
+  const unnamed = cases.flatMap(({ klien_enc, individu_id }) => (klien_enc ? [] : individu_id))
+  const facts =
+    unnamed.length > 0
+      ? await withScope(act, SCOPE.alsoPeople(unnamed), () => findFaktaBulk(act, unnamed))
+      : undefined
+  return cases.map((one) => {
+    const key = keys.get(one.individu_id)
+    const typed: TypedClient =
+      one.klien_enc && key
+        ? JSON.parse(act.keystore.decryptField(key, cellOf(one.perkara_id), one.klien_enc))
+        : { nama: shownName(facts?.get(one.individu_id) ?? { nama_lengkap: one.tiket }), orang: null }
+    return { ...one, ...typed }
+  })
+}
+
+/** How many cases of the organisation have a consent in force, also those that the reader may not open. */
+export async function countOrganisationCases(
+  act: Act,
+  { lembaga_id, kode_kabkota }: Pendamping,
+): Promise<number> {
+  const { rows } = await withScope(act, SCOPE.allCases, () =>
+    sql<{ jumlah: number }>`
+      select count(distinct p.perkara_id)::int as jumlah
+      from persetujuan p join pendamping d on d.pendamping_id = p.pendamping_id
+      join tiket t on t.perkara_id = p.perkara_id and t.kode_kabkota = p.kode_kabkota and ${IS_CLIENTS_TICKET}
+      where d.lembaga_id = ${lembaga_id} and p.kode_kabkota = ${kode_kabkota} and p.dicabut_pada is null
+        and p.sampai > ${dateOf(act.now)}::date and t.pengusul is distinct from 'lain'`.execute(act.tx),
+  )
+  return rows[0]?.jumlah ?? 0
 }

@@ -3,16 +3,15 @@ import { type Act, type ActDeps, runAct } from '../../../platform/audit/act.ts'
 import { enterScope, SCOPE } from '../../../platform/db/scopes.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
-import { getRow } from '../../../core/perkara/perkara-store.ts'
 import type { Receipt } from '../../../core/perkara/citizen/tiket.ts'
 import { findRemedy } from '../../../oversight/keberatan/grant-keberatan.ts'
 import { programsToContest, submitKeberatan } from '../../../oversight/keberatan/submit-keberatan.ts'
 import { submitSanggahan } from '../../../oversight/sanggahan/submit-sanggahan.ts'
 import type { ToldSanggahan } from '../../../oversight/sanggahan/typed-sanggahan.ts'
-import { getClientCase } from './client-store.ts'
+import type { ClientCase } from './client-store.ts'
 import type { Pendamping } from '../pendamping.ts'
-import { notePendampingDay, takeCorrectionPlace } from './persetujuan-store.ts'
-import { runPendamping, sessionOf } from '../run-pendamping.ts'
+import { notePendampingDay, takeCorrectionPlace } from './limits-store.ts'
+import { runForClient, sessionOf } from '../run-pendamping.ts'
 import { caseOf } from '../start-case.ts'
 import { readProtection, type TypedProtection } from '../../../core/form/protection-question.ts'
 import { keepOffered } from '../../../benefits/program/public.ts'
@@ -54,17 +53,12 @@ export async function objectFor(
   })
 }
 
-/** The client's name, and what a companion who may complete their case can appeal for them. Problem perkara.tidak_ada. */
-export async function findContestable(act: Act, tiket: string): Promise<{ nama: string; choices: string[] }> {
-  const { mayComplete, perkara_id, nama } = await getClientCase(act, tiket)
-  if (!mayComplete) throw new Problem('perkara.tidak_ada')
-  const perkara = await getRow(act, perkara_id)
-  // every programme is offered: the list would tell the companion what the family gets
-  const programs = perkara.status.startsWith('ditetapkan') ? programsToContest(perkara.kode_kabkota) : []
-  return {
-    nama,
-    choices: (await findRemedy(act, perkara)) ? [DECISION] : await keepOffered(act, programs, (kode) => kode),
-  }
+/** What a companion can appeal for a client. */
+export async function findContestable(act: Act, perkara: ClientCase): Promise<string[]> {
+  // every programme is offered, because a choice would tell what the family gets; so would the answer, to an unheard companion
+  const programs =
+    perkara.status.startsWith('ditetapkan') && perkara.isHeard ? programsToContest(perkara.kode_kabkota) : []
+  return (await findRemedy(act, perkara)) ? [DECISION] : keepOffered(act, programs, (kode) => kode)
 }
 
 /** A companion appeals for a client, as the client would. Problems: perkara.tidak_ada, and those of `submitKeberatan`. */
@@ -74,10 +68,9 @@ export async function contestFor(
   tiket: string,
   { id, tentang, isi, ...typed }: { id: string; tentang: string; isi: string } & TypedProtection,
 ): Promise<void> {
-  const akar_id = await runPendamping(deps, pendamping, async (act) => {
-    if (!(await findContestable(act, tiket)).choices.includes(tentang))
-      throw new Problem('perkara.langkah_salah')
-    return (await getClientCase(act, tiket)).perkara_id
+  const akar_id = await runForClient(deps, pendamping, tiket, async (act, client) => {
+    if (!(await findContestable(act, client)).includes(tentang)) throw new Problem('perkara.langkah_salah')
+    return client.perkara_id
   })
   const peristiwa_id = caseOf(pendamping, uuidFrom(id, akar_id, tentang, isi))
   const ids = { perkara_id: uuidFrom(peristiwa_id, 'keberatan'), peristiwa_id, akar_id }

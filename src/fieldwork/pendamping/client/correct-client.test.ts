@@ -13,6 +13,7 @@ import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { correctClient } from './correct-client.ts'
 import { listClientCases } from './client-store.ts'
 import { renewClientPin } from './renew-client-pin.ts'
+import { PURPOSE } from '../pendamping.ts'
 import { runPendamping } from '../run-pendamping.ts'
 
 const testDb = await createTestDatabase()
@@ -41,7 +42,7 @@ test('a companion asks for a correction with the client’s consent: it looks li
   )
   assert.deepEqual(rows, [{ kanal: 'web', jalur: 'desa', nama_lengkap: 'Mama Yohana', kolom: 'pekerjaan' }])
   assert.equal(
-    (await runPendamping(setara, ningsih, listClientCases)).length,
+    (await runPendamping(setara, ningsih, (a) => listClientCases(a, ningsih))).length,
     1,
     'the answer is the client’s to read',
   )
@@ -69,8 +70,15 @@ test('not for another companion’s client, nor when the client only agreed to b
 })
 
 test('a client who lost the PIN gets a new one through the companion; the old one opens nothing', async () => {
-  const { tiket, pin } = await dampingi(regency, berkas, ningsih, dampinganOf('Bu Sariyem'))
+  const persetujuan = { ...dampinganOf('x').persetujuan, keperluan: PURPOSE }
+  const { tiket, pin } = await dampingi(regency, berkas, ningsih, dampinganOf('Bu Sariyem', { persetujuan }))
   await assert.rejects(renewClientPin(setara, yusuf, tiket), { code: 'perkara.tidak_ada' })
+  await assert.rejects(
+    renewClientPin(setara, ningsih, tiket),
+    { code: 'perkara.tidak_ada' },
+    'nobody has heard her',
+  )
+  await testDb.owner.query('update tiket set boleh_baca = true where tiket = $1', [tiket])
   const renewed = await renewClientPin(setara, ningsih, tiket)
   assert.equal(renewed.tiket, tiket)
   assert.ok(await openTicket(setara, tiket, renewed.pin ?? ''))

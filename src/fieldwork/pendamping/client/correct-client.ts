@@ -1,14 +1,12 @@
 import { type ActDeps, runAct } from '../../../platform/audit/act.ts'
 import { enterScope, SCOPE } from '../../../platform/db/scopes.ts'
-import { Problem } from '../../../platform/lib/problem.ts'
 import { findFakta } from '../../../core/penduduk/open-individu.ts'
 import type { KolomPerubahan } from '../../../records/perubahan/kolom.ts'
 import { requestPerubahan } from '../../../records/perubahan/submit-perubahan.ts'
 import type { Receipt } from '../../../core/perkara/citizen/tiket.ts'
-import { getClientCase } from './client-store.ts'
 import type { Pendamping } from '../pendamping.ts'
-import { notePendampingDay, takeCorrectionPlace } from './persetujuan-store.ts'
-import { runPendamping, sessionOf } from '../run-pendamping.ts'
+import { notePendampingDay, takeCorrectionPlace } from './limits-store.ts'
+import { runForClient, sessionOf } from '../run-pendamping.ts'
 import { caseOf } from '../start-case.ts'
 import type { ProtectionWish } from '../../../core/form/protection-question.ts'
 
@@ -33,11 +31,10 @@ export async function correctClient(
   tiket: string,
   { id, ...wish }: ClientKoreksi,
 ): Promise<Receipt> {
-  const fakta = await runPendamping(deps, pendamping, async (act) => {
-    const { mayComplete, individu_id } = await getClientCase(act, tiket)
-    if (!mayComplete) throw new Problem('perkara.tidak_ada')
-    return { ...(await findFakta(act, individu_id)), individu_id }
-  })
+  const fakta = await runForClient(deps, pendamping, tiket, async (act, { individu_id }) => ({
+    ...(await findFakta(act, individu_id)),
+    individu_id,
+  }))
   const { pendamping_id, kode_kabkota } = pendamping
   const perkara_id = caseOf(pendamping, id)
   await notePendampingDay(deps.db, sessionOf(pendamping), pendamping_id)

@@ -1,20 +1,23 @@
 import type { ActDeps } from '../../../platform/audit/act.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
-import { getRow } from '../../../core/perkara/perkara-store.ts'
 import { issuePin, type Receipt } from '../../../core/perkara/citizen/tiket.ts'
 import { usulan } from '../../../intake/usulan/public.ts'
-import { getClientCase } from './client-store.ts'
 import type { Pendamping } from '../pendamping.ts'
-import { runPendamping } from '../run-pendamping.ts'
+import { runForClient } from '../run-pendamping.ts'
+import type { ClientCase } from './client-store.ts'
+
+/** A PIN opens all that her page shows, so it needs a consent that was heard, to the companion who filed the case. */
+export function mayRenewPin({ mayComplete, isHeard, cara }: ClientCase): boolean {
+  return mayComplete && isHeard && cara !== 'tiket'
+}
 
 /**
- * A client who lost ticket or PIN gets a new PIN through their companion; the old one stops working. The consent must include
- * more than to propose. Problem perkara.tidak_ada, also when it has ended.
+ * A client who lost ticket or PIN gets a new PIN through their companion; the old one stops working. Problem
+ * perkara.tidak_ada, unless `mayRenewPin`.
  */
 export function renewClientPin(deps: ActDeps, pendamping: Pendamping, typed: string): Promise<Receipt> {
-  return runPendamping(deps, pendamping, async (act) => {
-    const { mayComplete, perkara_id, tiket } = await getClientCase(act, typed)
-    if (!mayComplete) throw new Problem('perkara.tidak_ada')
-    return issuePin(act, usulan, await getRow(act, perkara_id), { tiket })
+  return runForClient(deps, pendamping, typed, (act, client) => {
+    if (!mayRenewPin(client)) throw new Problem('perkara.tidak_ada')
+    return issuePin(act, usulan, client, { tiket: client.tiket })
   })
 }

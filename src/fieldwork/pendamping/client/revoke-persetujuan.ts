@@ -20,11 +20,12 @@ export async function revokePersetujuan(
   input: { perkara_id: string; lewat: Channel },
 ): Promise<{ perkara_id: string; tiket: string; pin: string }> {
   const perkara = await getRow(act, input.perkara_id)
-  if (!(await setRevoked(act, input))) throw new Problem('persetujuan.tidak_ada')
+  const last = await setRevoked(act, input)
+  if (!last) throw new Problem('persetujuan.tidak_ada')
   const { perkara_id, kode_kabkota, individu_id: subject_id } = perkara
   const isi = { lewat: input.lewat }
   await recordAudit(act, { jenis: 'persetujuan.revoke', kode_kabkota, subject_id, perkara_id, isi })
-  return issuePin(act, usulan, perkara)
+  return issuePin(act, usulan, perkara, last.tiket === null ? {} : { tiket: last.tiket })
 }
 
 /** The same through an officer: at the counter, by telephone, letter or SMS. */

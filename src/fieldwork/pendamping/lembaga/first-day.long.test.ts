@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { randomBytes, randomUUID } from 'node:crypto'
 import { after, test } from 'node:test'
 import { readPage, signIn } from '../../../../test/support/accounts.ts'
-import { Reader } from '../../../../test/support/browser.ts'
+import { answerQuestions, type FormAnswers, Reader } from '../../../../test/support/browser.ts'
 import { sendOffice } from '../../../../test/support/cases.ts'
 import { createTestDatabase } from '../../../../test/support/database.ts'
 import { linksOf } from '../../../../test/support/pages/menu.ts'
@@ -57,22 +57,40 @@ function register(kode: string): Promise<Buffer | null> {
 const works = async (key: Buffer | null) =>
   key !== null && (await runTx(testDb.db, NOBODY, (tx) => findCredential(tx, key))) !== null
 
-const ningsih = new Reader(app)
+let ningsih = new Reader(app)
+let networks = 0
 const begin = async () =>
   ningsih.setCookie('pendamping', await runTx(testDb.db, NOBODY, (tx) => createSesi(tx, pendamping_id)))
 const isIn = async () => (await ningsih.get('/pendamping')).body.includes('Bu Ningsih')
 
-async function sendFamily(fields: Record<string, string | string[] | File>) {
-  const usual = { id: randomUUID(), kode_desa: DESA, tahun: '1980', tersegel: 'tidak' }
-  const consent = { cara: 'dua_saksi', saksi_satu: 'Pak Udin', saksi_dua: 'Bu Iis' }
-  const form = new FormData()
-  for (const [name, value] of Object.entries({ ...usual, ...consent, ...fields }))
-    for (const one of [value].flat()) form.append(name, one)
-  const sent = new Response(form)
-  const type = sent.headers.get('content-type') ?? ''
-  const headers = { cookie: ningsih.cookieHeader(), accept: 'text/html', 'content-type': type }
-  const payload = Buffer.from(await sent.arrayBuffer())
-  return app.inject({ method: 'POST', url: '/pendamping/usulan', headers, payload })
+const CONSENT = { keperluan: 'semua', cara: 'dua_saksi', saksi_satu: 'Pak Udin', saksi_dua: 'Bu Iis' }
+
+/** The consent, and then the citizens' own form up to its list of answers. */
+async function fillFamily(
+  nama_lengkap: string,
+  more: FormAnswers = {},
+  consent: Record<string, string | File> = {},
+) {
+  // nobody types twenty forms within a minute
+  ningsih = new Reader(app, `10.${++networks}.0.1`).setCookie(
+    'pendamping',
+    /pendamping=([^;]+)/.exec(ningsih.cookieHeader())?.[1] ?? '',
+  )
+  await ningsih.upload('/pendamping/usulan', { ...CONSENT, ...consent })
+  await answerQuestions(ningsih, {
+    tempat: { kode_desa: DESA, alamat_jenis: 'tetap', alamat: 'Asrama Melati' },
+    nama: { nama_lengkap },
+    lahir: { tahun: '1980' },
+    kelamin: { kelamin: 'P' },
+    punya_nik: { punya_nik: 'belum' },
+    ...{ ibu: {}, kk: {}, keadaan: {}, cara: {}, kabar: {} },
+    ...more,
+  })
+}
+const sendForm = () => ningsih.post('/pendamping/usulan/kirim')
+async function sendFamily(...said: Parameters<typeof fillFamily>) {
+  await fillFamily(...said)
+  return sendForm()
 }
 const SENT = /Usulan sudah terkirim/
 
@@ -136,19 +154,16 @@ const HEAD_ANSWERS: Readonly<Record<string, Record<string, string>>> = {
 
 test('she enters twenty families of three on her first day, and nobody is sealed', async () => {
   await begin()
-  for (const letter of 'abcdefghijklmnopqrst') {
-    const { body } = await sendFamily({
-      nama_lengkap: `Sari ${letter.toUpperCase()}ani`,
-      alamat: 'Asrama Melati',
-      anggota: `Ujang ${letter.toUpperCase()}ani, 45 tahun, suami\r\nSiti ${letter.toUpperCase()}ani, 8 tahun, anak`,
-      ...HEAD_ANSWERS[letter],
-      akomodasi: ['isyarat', 'di_rumah'],
-      kesulitan: ['mendengar', 'bicara'],
+  for (const letter of 'ABCDEFGHIJKLMNOPQRST') {
+    const { body } = await sendFamily(`Sari ${letter}ani`, {
+      keadaan: { anggota: `Ujang ${letter}ani, 45 tahun, suami\r\nSiti ${letter}ani, 8 tahun, anak` },
+      kepala: HEAD_ANSWERS[letter.toLowerCase()] ?? {},
+      akomodasi: { akomodasi: ['isyarat', 'di_rumah'] },
+      kesulitan: { kesulitan: ['mendengar', 'bicara'] },
     })
     assert.match(body, SENT, letter)
   }
   assert.equal(await count('keluarga'), 20)
-  assert.match((await ningsih.get('/pendamping/usulan')).body, /Siapa kepala keluarganya/)
   const heads =
     await ask(`select nama_lengkap from individu join anggota_keluarga using (individu_id, kode_kabkota)
     where hubungan_keluarga = 1 order by 1`)
@@ -157,7 +172,7 @@ test('she enters twenty families of three on her first day, and nobody is sealed
     ['Sari Aani', 'Ujang Bani', 'Ujang Cani'],
   )
   assert.equal(await count(`individu where protection_level = 'biasa'`), 60)
-  assert.match((await ningsih.get('/pendamping')).body, /masih bisa memasukkan 5 keluarga/)
+  assert.match((await ningsih.get('/pendamping/usulan')).body, /masih bisa memasukkan 5 keluarga/)
   assert.equal((await ningsih.get('/pendamping/kasus')).body.match(/>Sari \w+</g)?.length, 20)
   const [{ perkara_id, individu_id }] = await ask('select perkara_id, individu_id from persetujuan')
   const found = await act(regency, 'budi', (a) => findNeeds(a, [individu_id]))
@@ -166,56 +181,44 @@ test('she enters twenty families of three on her first day, and nobody is sealed
   assert.match(read, /Ujang \w+, 45 tahun, suami.*Mendengar, juga dengan alat bantu; Bicara/)
 })
 
-test('at the limit the form comes back as it was typed, and goes through once the head has raised it', async () => {
+test('at the limit the form is kept, and goes through once the head has raised it', async () => {
   const limit = (batas_harian: string) => head.send(`${PAGE}/changeLembaga`, { lembaga_id, batas_harian })
+  await fillFamily('Bu Tuti', { keadaan: { anggota: 'Dedi, 9 tahun, anak' } })
   await limit('20')
   assert.match((await ningsih.get('/pendamping/usulan')).body, /minta kepala Dinas Sosial menaikkan/)
-  const family = {
-    id: randomUUID(),
-    nama_lengkap: 'Bu Tuti',
-    anggota: 'Dedi, 9 tahun, anak',
-    kesulitan: 'bicara',
-  }
-  const { statusCode, body } = await sendFamily(family)
-  assert.equal(statusCode, 409)
-  assert.match(body, /belum terkirim.*value="Bu Tuti".*Dedi, 9 tahun, anak.*value="bicara"[^>]*checked/s)
+  assert.match((await sendForm()).body, /menaikkan.*Bu Tuti.*Dedi/s)
+  assert.match((await ningsih.get('/pendamping')).body, /Ada usulan yang belum terkirim/)
   assert.equal(await count('keluarga'), 20)
   await limit('30')
-  assert.match((await sendFamily(family)).body, SENT)
+  assert.match((await sendForm()).body, SENT)
+  assert.doesNotMatch((await sendForm()).body, /class="kode"/, 'the PIN is shown once')
 })
 
 test('nor is it lost by a video that is too long, or by an interview that outlasts the session', async () => {
-  const video = (bytes: number) => new File([Buffer.alloc(bytes)], 'isyarat.mp4')
-  const family = { id: randomUUID(), nama_lengkap: 'Pak Dul', cara: 'video_isyarat' }
-  const long = await sendFamily({ ...family, bukti: video(LIMITS.consentBytes + 500_000) })
-  assert.equal(long.statusCode, 413)
-  assert.match(long.body, /lebih dari 15 MB.*value="Pak Dul".*value="Bu Iis"/s)
+  const video = (bytes: number) => ({
+    cara: 'video_isyarat',
+    bukti: new File([Buffer.alloc(bytes)], 'isyarat.mp4'),
+  })
+  const long = await ningsih.upload('/pendamping/usulan', {
+    ...CONSENT,
+    ...video(LIMITS.consentBytes + 500_000),
+  })
+  assert.match(long.body, /lebih dari 15 MB.*value="Bu Iis"/s)
+  await fillFamily('Pak Dul', {}, video(10))
   await testDb.setJam('2026-11-10T09:40:00+07:00')
-  const late = await sendFamily({ ...family, bukti: video(10) })
-  assert.equal(late.statusCode, 401)
-  assert.match(late.body, /Masuk lagi di tab baru.*Lampirkan lagi.*value="Pak Dul"/s)
+  assert.doesNotMatch((await sendForm()).body, SENT)
   assert.equal(await count('keluarga'), 21)
   await begin()
-  assert.match((await sendFamily({ ...family, bukti: video(10) })).body, SENT)
+  assert.match((await sendForm()).body, SENT)
+  assert.equal(await count('persetujuan where bukti_sidik is not null'), 1)
 })
 
-test('an unclear member is asked about, and a line that names no member is shown before anything is stored', async () => {
-  const family = { id: randomUUID(), nama_lengkap: 'Bu Imas' }
-  const unclear = await sendFamily({ ...family, anggota: 'Asep, kelas 3, anak' })
-  assert.match(unclear.body, /Asep, kelas 3, anak.{1,8}: Berapa umurnya/)
-  const shown = await sendFamily({ ...family, anggota: 'Asep' })
-  assert.match(shown.body, /tidak dihitung sebagai anggota/)
-  const [, anggota_dibaca = ''] = /name="anggota_dibaca" value="(\w+)"/.exec(shown.body) ?? []
-  assert.doesNotMatch((await sendFamily({ ...family, anggota: 'Asep\nEuis', anggota_dibaca })).body, SENT)
-  assert.match((await sendFamily({ ...family, anggota: 'Asep', anggota_dibaca })).body, SENT)
-})
-
-test('only secrecy seals; an earlier version’s special path still does, also after its form came back', async () => {
-  assert.doesNotMatch((await ningsih.get('/pendamping/usulan')).body, /name="jalur"/)
-  assert.match((await sendFamily({ jalur: 'khusus' })).body, /type="hidden" name="jalur" value="khusus"/)
-  await sendFamily({ nama_lengkap: 'Mawar', jalur: 'khusus' })
-  await sendFamily({ nama_lengkap: 'Melur', tersegel: 'sendiri', anggota: 'Karto, 50 tahun, kakak' })
-  assert.equal(await count(`individu where protection_level = 'tersegel'`), 2)
+test('nothing is chosen for the client, and only her wish for secrecy seals', async () => {
+  assert.doesNotMatch((await ningsih.get('/pendamping/usulan')).body, /checked/)
+  assert.equal((await ningsih.upload('/pendamping/usulan', { ...CONSENT, keperluan: '' })).statusCode, 422)
+  await sendFamily('Melur', { keadaan: { anggota: 'Karto, 50 tahun, kakak' }, cara: { tersegel: 'sendiri' } })
+  assert.equal(await count(`individu where protection_level = 'tersegel'`), 1)
+  assert.equal(await count('persetujuan where lembaga_id is null'), 1, 'her coordinator only counts her')
 })
 
 test('such a day gives the verifier a few calls, and all of them once a client contradicts her', async () => {
@@ -256,7 +259,7 @@ test('suspending or ending either stops her, and the head can take each back', a
     await begin()
     await send(`${PAGE}/suspend${noun}`, id)
     assert.equal(await count('pendamping_kini'), 0)
-    assert.doesNotMatch((await sendFamily({ nama_lengkap: 'Bu Entin' })).body, /Bu Entin/)
+    assert.equal((await ningsih.upload('/pendamping/usulan', CONSENT)).statusCode, 401)
     assert.match(
       (await send(`${PAGE}/renewPendamping`, { pendamping_id })).body,
       /Pulihkan atau perpanjang dulu/,

@@ -65,7 +65,8 @@ function formatPeople(people: readonly ListedPendamping[], of: readonly Lembaga[
     const stop = stopOf(one, today) ?? stopOf(lembaga, today)
     const name = { text: one.nama, href: `${LEMBAGA_PAGE}?cari=${one.pendamping_id}` }
     const state = formatState(one, stop, say(`cara_masuk.${one.cara_masuk}`))
-    return [[name, lembaga.nama, state, stop ? '' : linkTo('renewPendamping', one)]]
+    const place = one.koordinator ? { text: lembaga.nama, tag: say('lembaga.koordinator') } : lembaga.nama
+    return [[name, place, state, stop ? '' : linkTo('renewPendamping', one)]]
   })
   const columns = ['nama', 'lembaga_id', 'keadaan', 'kolom.bantu']
   return { title: say('pendamping_id'), columns: columns.map((key) => say(key)), rows }
@@ -83,7 +84,8 @@ function formatLembagaActs(one: Lembaga): Section {
 
 function formatPendampingActs(one: ListedPendamping): Section {
   const pause = one.isSuspended ? 'restorePendamping' : 'suspendPendamping'
-  return formatActs(one, ['renewPendamping', pause, 'endPendamping'])
+  const lead = one.koordinator ? 'relieveCoordinator' : 'appointCoordinator'
+  return formatActs(one, ['renewPendamping', lead, pause, 'endPendamping'])
 }
 
 function formatActs(one: Lembaga | ListedPendamping, acts: readonly string[]): Section {

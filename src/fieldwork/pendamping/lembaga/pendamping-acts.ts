@@ -13,6 +13,7 @@ import {
   endUnusedKode,
   isKodeMade,
   revokeKunci,
+  setCoordinator,
   suspendPendamping as suspend,
 } from '../pendamping-store.ts'
 import { BY_THE_HEAD, isSameName, Nama, refuse, requireAfter, SIGNED } from './act-rules.ts'
@@ -99,6 +100,30 @@ export const restorePendamping = defineOfficeAct('lembaga', 'restorePendamping',
   async run(act, { pendamping_id }) {
     requireConfirmed(act)
     if ((await getPendamping(act, pendamping_id)).isSuspended) await suspend(act, pendamping_id, true)
+  },
+})
+
+/** She then reads all cases whose consent covers the organisation, and hands them to colleagues. */
+export const appointCoordinator = defineOfficeAct('lembaga', 'appointCoordinator', {
+  ...SIGNED,
+  correction: { by: 'relieveCoordinator' },
+  isFromRow: true,
+  fields: { pendamping_id: Uuid },
+  async run(act, { pendamping_id }) {
+    requireConfirmed(act)
+    if (!(await getPendamping(act, pendamping_id)).koordinator) await setCoordinator(act, pendamping_id, true)
+  },
+})
+
+/** She keeps her own clients. It is not signed, because it may be urgent. */
+export const relieveCoordinator = defineOfficeAct('lembaga', 'relieveCoordinator', {
+  ...BY_THE_HEAD,
+  correction: { by: 'appointCoordinator' },
+  isFromRow: true,
+  fields: { pendamping_id: Uuid },
+  async run(act, { pendamping_id }) {
+    requireConfirmed(act)
+    if ((await getPendamping(act, pendamping_id)).koordinator) await setCoordinator(act, pendamping_id, false)
   },
 })
 

@@ -21,6 +21,7 @@ export interface Lembaga extends Term {
 export interface ListedPendamping extends Term {
   pendamping_id: string
   lembaga_id: string
+  koordinator: boolean
   /** With a passkey, with an open invitation, or not at all. */
   cara_masuk: 'kunci' | 'undangan' | 'belum'
 }
@@ -38,7 +39,7 @@ export async function listLembaga({ tx, actor }: Act): Promise<Lembaga[]> {
 /** Their companions, by name. */
 export async function listPendamping({ tx, actor }: Act): Promise<ListedPendamping[]> {
   const { rows } = await sql<ListedPendamping>`
-    select p.pendamping_id, p.lembaga_id, p.nama, p.mulai, p.sampai, p.ditangguhkan is not null as "isSuspended",
+    select p.pendamping_id, p.lembaga_id, p.koordinator, p.nama, p.mulai, p.sampai, p.ditangguhkan is not null as "isSuspended",
       case when exists (select from pendamping_kunci k where k.pendamping_id = p.pendamping_id and k.dicabut is null)
           then 'kunci'
         when exists (select from pendamping_daftar d where d.pendamping_id = p.pendamping_id and d.kedaluwarsa > jam()

@@ -5,6 +5,8 @@ import type { Tx } from '../../../platform/db/transaction.ts'
 import { takeRandom } from '../../../platform/keys/random.ts'
 import { isSessionAlive, type Pendamping } from '../pendamping.ts'
 
+export const PENDAMPING_COOKIE = 'pendamping'
+
 const TOKEN_BYTES = 32
 const SHAPE = /^[A-Za-z0-9_-]{43}$/
 /** The last activity of a session is saved at most this often. */
@@ -29,11 +31,6 @@ export async function findSesi(db: Database, token: string): Promise<Pendamping 
       db.petugas,
     )
   return pendamping
-}
-
-/** The companion of a token whose time may have run out. It signs nobody in: it only lets a sent form be given back. */
-export function findLapsedSesi(db: Database, token: string): Promise<Pendamping | undefined> {
-  return findRow(db, token)
 }
 
 async function findRow(db: Database, token: string) {

@@ -22,6 +22,8 @@ test('a token identifies its companion until the session ends, and only its hash
     pendamping_id: ningsih.pendamping_id,
     nama: 'Bu Ningsih',
     petugas_id: null,
+    lembaga_id: ningsih.lembaga_id,
+    koordinator: false,
     lembaga: 'Rumah Singgah Melati',
     kode_kabkota: '3201',
     kecamatan: ['320101'],
