@@ -35,6 +35,8 @@ import { readReportPart, reportMatter, type SentReport, type TypedReport } from 
 import { readAccess } from '../../../administration/akses/ticket/access.ts'
 import { findKeyedCases, type KeyedCase, lockReport } from '../../../administration/akses/ticket/under-key.ts'
 import { hidesReason } from '../../../administration/akses/ticket/hide-reason.ts'
+import { type ConsentFault, consentOnOwnPage, type OwnPendamping, type TypedConsent } from './own-consent.ts'
+import type { Bahasa } from '../../../platform/lib/words/words.ts'
 import { readTicketUse } from '../../../core/perkara/citizen/ticket-use.ts'
 
 /**
@@ -70,6 +72,8 @@ export interface CaseDesk {
   passOn(holder: Holder, said: Said): Promise<boolean>
   /** Withdraws the consent given to the companion and returns a new PIN. Null when the case has no companion. */
   revoke(holder: Holder): Promise<Receipt | null>
+  /** Gives a companion her consent, or renews it. Returns the fields to correct, or who accompanies her now. */
+  consent(holder: Holder, typed: TypedConsent, bahasa: Bahasa): Promise<ConsentFault[] | OwnPendamping>
 }
 
 /** `acts` are the acts of all kinds of case. */
@@ -116,14 +120,21 @@ export function createCaseDesk(deps: ActDeps, acts: readonly CaseAct[]): CaseDes
     changeNeeds: (holder, typed) => run(holder, (act) => changeNeeds(act, holder, typed)),
     passOn: (holder, said) => passFromCase(deps, holder, said),
     prove: (shown) => proveOwn(deps, shown),
-    revoke: (holder) =>
-      run(holder, (act) => revokePersetujuan(act, { perkara_id: holder.akar_id, lewat: 'tiket' })).catch(
-        (error: unknown) => {
-          if (error instanceof Problem && error.code === 'persetujuan.tidak_ada') return null
-          throw error
-        },
-      ),
+    revoke: (holder) => revokeOwn(deps, holder),
+    consent: (holder, typed, bahasa) => consentOnOwnPage(deps, holder, typed, bahasa),
   }
+}
+
+async function revokeOwn(deps: ActDeps, holder: Holder): Promise<Receipt | null> {
+  // a neighbour who proposed her would get the new PIN of her ticket
+  if (holder.pengusul === 'lain') return null
+  const withdrawn = { perkara_id: holder.akar_id, lewat: 'tiket' } as const
+  return runAct(deps, holderActor(holder), (act) => revokePersetujuan(act, withdrawn)).catch(
+    (error: unknown) => {
+      if (error instanceof Problem && error.code === 'persetujuan.tidak_ada') return null
+      throw error
+    },
+  )
 }
 
 async function readPage(

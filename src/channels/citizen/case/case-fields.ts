@@ -58,3 +58,10 @@ export function readTicketPin(body: {
   const isPin = /^\d{6}$/.test(pin)
   return tiket === null || !isPin ? { fault: { tiket: tiket === null, pin: !isPin } } : { tiket, pin }
 }
+
+const ConsentField = Type.Optional(Type.String({ maxLength: 200 }))
+export const ConsentBody = Type.Object({
+  ...SessionBody.properties,
+  ...{ kode: ConsentField, nama: ConsentField, keperluan: ConsentField },
+  ...{ sendiri: ConsentField, perpanjang: ConsentField },
+})

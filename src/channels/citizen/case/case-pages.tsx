@@ -128,7 +128,7 @@ function FullCasePage({ context, own, session, newId, outcome = {}, alamat = '' 
           <HandoverSection {...forms} outcome={report} />
           <OwnKeyForm {...forms} />
           {!pageOf(own.jenis).isAboutData && <WayIn context={context} own={own} />}
-          {own.usulan && <PendampingSection {...shared} pendamping={own.usulan.pendamping} />}
+          {own.usulan && <PendampingSection {...shared} {...own.usulan} isCard={own.access?.isCard} />}
           <ReportSection {...forms} outcome={report} secret={outcome.secret} />
           <ActionsSection {...shared} newId={newId} forms={own.forms} outcome={form} ticket={own.ticket} />
           <Records {...forms} outcome={outcome} alamat={alamat} />

@@ -17,13 +17,14 @@ import type { Keystore } from '../../../platform/keys/keys.ts'
 import { addDesil, drawQr, linkOf, printSurat, WAY_IN } from '../../../records/individu/public.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { uuid7 } from '../../../platform/lib/uuid.ts'
-import { RevokePage, RevokedPage } from '../../../fieldwork/pendamping/receipt-pages.tsx'
+import { ConsentGivenPage, GiveConsentPage, RevokePage, RevokedPage } from './consent-pages.tsx'
 import { addressOf, BAHASA, type Bahasa } from '../../../platform/lib/words/words.ts'
 import { renderPage } from '../../../platform/web/page.tsx'
 import { watchBody } from '../danger/watch-form.tsx'
 import type { CaseDesk } from './case-desk.ts'
 import {
   ActionBody,
+  ConsentBody,
   FotoBody,
   KeyBody,
   readTicketPin,
@@ -61,6 +62,7 @@ const FORMS = [
   'tindakan',
   'foto',
   'pendamping',
+  'persetujuan',
   'rujukan',
   'surat',
   'lapor',
@@ -95,6 +97,9 @@ export function addCaseRoutes(app: FastifyInstance, deps: CaseDeps): void {
     addFotoRoute(app, `${path}/foto`, (request, reply, form) => pages.addFoto(request, reply, form))
     routes.post(`${path}/pendamping`, { schema: { body: SessionBody } }, (request, reply) =>
       pages.revoke(request, reply, request.body.sesi),
+    )
+    routes.post(`${path}/persetujuan`, { schema: { body: ConsentBody } }, (request, reply) =>
+      pages.consent(request, reply, request.body),
     )
     routes.get(`${path}/cabut`, async (request, reply) => sendRevokeForm(request, reply))
     routes.post(`${path}/cabut`, { schema: { body: TicketBody } }, (request, reply) =>
@@ -176,6 +181,26 @@ export class CasePages {
     const opened = await this.#open(request, reply, body.sesi)
     if (opened === null) return reply
     return sendAnswer(reply, imageAnswer(await this.#deps.desk.readFoto(opened.holder, body.foto_id)))
+  }
+
+  /** With the session alone, the empty form. */
+  async consent(
+    request: FastifyRequest,
+    reply: FastifyReply,
+    { sesi, ...typed }: Static<typeof ConsentBody>,
+  ): Promise<FastifyReply> {
+    const opened = await this.#open(request, reply, sesi)
+    if (opened === null) return reply
+    const shown = {
+      context: pageContext(request),
+      session: this.#session.seal(opened.ticket, readRound(request)),
+    }
+    const done = await this.#deps.desk.consent(opened.holder, typed, shown.context.bahasa)
+    if (!Array.isArray(done))
+      return sendAnswer(reply, htmlAnswer(renderPage(<ConsentGivenPage {...shown} pendamping={done} />)))
+    const faults = typed.kode === undefined ? [] : done
+    const page = <GiveConsentPage {...shown} typed={typed} faults={faults} />
+    return sendAnswer(reply, htmlAnswer(renderPage(page), faults.length > 0 ? 422 : 200))
   }
 
   /** Withdraws the consent given to the companion, and shows the new PIN. */

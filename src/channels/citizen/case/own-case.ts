@@ -30,7 +30,7 @@ import type { MissingReport } from './aid/missing-reports.ts'
 import type { OwnHandover } from './aid/read-handover.ts'
 import type { OwnNeeds } from './needs/own-needs.ts'
 import type { TicketUse } from '../../../core/perkara/citizen/ticket-use.ts'
-import type { PendampingOfCase } from '../../../fieldwork/pendamping/client/persetujuan-store.ts'
+import type { OwnPendamping } from './own-consent.ts'
 
 /** A case as the holder of its ticket may see it, of any kind. */
 export interface OwnCase {
@@ -226,7 +226,9 @@ export interface UsulanPart {
   /** The regency decides about that programme itself. */
   isDaerah?: boolean
   rujukan: RujukanPart | null
-  pendamping: PendampingOfCase | null
+  pendamping: OwnPendamping | null
+  /** The ticket is her own, so it may let a companion follow the case. */
+  isOwnToConsent: boolean
   fotoList: readonly Foto[]
 }
 

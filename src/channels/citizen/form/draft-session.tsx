@@ -105,8 +105,8 @@ export class FormPages {
     )
   }
 
-  /** `typed`: answers to the questions on the start page. Without them, their own page asks. */
-  async start(request: FastifyRequest, reply: FastifyReply, typed: GivenAnswer) {
+  /** `typed`: answers to the questions on the start page. Without them, their own page asks. `settled`: what no page asks. */
+  async start(request: FastifyRequest, reply: FastifyReply, typed: GivenAnswer, settled: Answers = {}) {
     takeOrRefuse(this.#mulai, request.ip)
     const { form, now } = this.#deps
     const kode = await form.start()
@@ -115,6 +115,7 @@ export class FormPages {
     const read = readPage(asked, typed, dateOf(now()))
     const cari = (typed['cari'] ?? '').trim().slice(0, MAX_VILLAGE).toWellFormed()
     const given = {
+      ...settled,
       ...('jawaban' in read && this.#withChosen(read.jawaban, typed)),
       ...(cari !== '' && { [TYPED_VILLAGE]: { cari } }),
     }

@@ -8,7 +8,7 @@ import type { Receipt } from '../../../core/perkara/citizen/tiket.ts'
 import type { Answers } from '../../../core/form/journey.ts'
 import { isSecretForm } from './secret-form.ts'
 
-export const FORM_KINDS = ['usul', 'sanggah', 'aduan', 'berhenti'] as const
+export const FORM_KINDS = ['usul', 'sanggah', 'aduan', 'berhenti', 'dampingan'] as const
 export type FormKind = (typeof FORM_KINDS)[number]
 
 /** A form that is being filled in. It is not a case yet: only its maker can read it. */

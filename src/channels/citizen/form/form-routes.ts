@@ -37,6 +37,7 @@ export function addFormRoutes(app: FastifyInstance, deps: FormDeps): void {
   const whole = {
     preHandler: (request: FastifyRequest, reply: FastifyReply) => turnCheckAway(deps, request, reply),
   }
+  addQuestionRoutes(app, deps, pages)
   for (const bahasa of BAHASA) {
     const to = (path: string) => addressOf(bahasa, deps.dasar + path)
     const routes = app.withTypeProvider<TypeBoxTypeProvider>()
@@ -48,6 +49,19 @@ export function addFormRoutes(app: FastifyInstance, deps: FormDeps): void {
       { schema: { body: Type.Optional(Body) }, preHandler: atStart },
       (request, reply) => pages.start(request, reply, flatten(request.body ?? {})),
     )
+    // A form for a place that is not served is not sent in any case, so only one that stays unsent is read again.
+    routes.post(to('/kirim'), deps.findClosed ? whole : {}, (request, reply) =>
+      pages.send(request, reply, () => turnDraftAway(deps, request, reply)),
+    )
+    routes.get(to('/tanda-terima'), (request, reply) => pages.showReceipt(request, reply))
+  }
+}
+
+/** The pages between a form's start and its sending. */
+export function addQuestionRoutes(app: FastifyInstance, deps: FormDeps, pages: FormPages): void {
+  for (const bahasa of BAHASA) {
+    const to = (path: string): string => addressOf(bahasa, deps.dasar + path)
+    const routes = app.withTypeProvider<TypeBoxTypeProvider>()
     routes.get(to('/lanjut'), (request, reply) => pages.showResume(request, reply))
     routes.post(to('/lanjut'), { schema: { body: CodeBody } }, (request, reply) =>
       isBeforeExit(request, request.body)
@@ -56,12 +70,11 @@ export function addFormRoutes(app: FastifyInstance, deps: FormDeps): void {
     )
     routes.get(to('/simpan'), (request, reply) => pages.showSave(request, reply))
     routes.post(to('/keluar'), (request, reply) => pages.leave(request, reply))
-    routes.get(to('/periksa'), whole, (request, reply) => pages.showCheck(request, reply))
-    // A form for a place that is not served is not sent in any case, so only one that stays unsent is read again.
-    routes.post(to('/kirim'), deps.findClosed ? whole : {}, (request, reply) =>
-      pages.send(request, reply, () => turnDraftAway(deps, request, reply)),
+    routes.get(
+      to('/periksa'),
+      { preHandler: (request, reply) => turnCheckAway(deps, request, reply) },
+      (request, reply) => pages.showCheck(request, reply),
     )
-    routes.get(to('/tanda-terima'), (request, reply) => pages.showReceipt(request, reply))
     routes.post(to('/tempat/desa'), { schema: { body: PlaceBody } }, (request, reply) =>
       pages.searchDesa(request, reply, { cari: '', ...request.body }),
     )

@@ -123,6 +123,15 @@ export class Form {
     return receipt
   }
 
+  /** For a door that has made the case itself: deletes the answers. */
+  async close(code: string, receipt: Receipt): Promise<void> {
+    await runAct(this.#deps, NOWHERE, async (act) => {
+      const [draft] = await findDrafts(act, this.spec.kind, [code])
+      if (draft?.receipt === null && !(await saveReceipts(act, [{ ...draft, receipt }])))
+        throw new DraftMoved()
+    })
+  }
+
   /** The log's signed promise for the ticket of a sent form. */
   promise(tiket: string): Promise<LogReceipt | null> {
     return promiseTicket(this.#deps, tiket)

@@ -54,13 +54,21 @@ interface Step {
   urutan_pulih: number | null
 }
 
-/** The holder's own case, read in a session limited to it. `acts` are the acts of all kinds of case. */
-export async function readOwnCase(act: Act, holder: Holder, acts: readonly CaseAct[]): Promise<OwnCase> {
+/**
+ * The holder's own case, read in a session limited to it. `acts` are the acts of all kinds of case. `rights` replace those
+ * of the ticket, for a reader who has not typed its PIN.
+ */
+export async function readOwnCase(
+  act: Act,
+  holder: Holder,
+  acts: readonly CaseAct[],
+  rights: Partial<Access> = {},
+): Promise<OwnCase> {
   const { perkara, of } = await getPerkara(act, acts, holder.akar_id)
   const { jenis, periode, created_at, kode_kabkota } = perkara
   const isBrief = holder.pengusul === 'lain'
   const audience = audienceOf(jenis, holder)
-  const access = await readAccess(act, perkara, holder)
+  const access = { ...(await readAccess(act, perkara, holder)), ...rights }
   const hasUsulan = audience.shows.includes('proposal')
   const part = (await of.kind.citizen?.read?.(act, perkara, holder, of.kind)) ?? {}
   const child = audience.shows.includes('related')
@@ -81,13 +89,8 @@ export async function readOwnCase(act: Act, holder: Holder, acts: readonly CaseA
   const forms = formsOf(holder, audience, perkara, options, contestUntil !== null && !isPastContest)
   const due = audience.hasDue && shown.hasDue ? findShownDue(act, perkara) : null
   const whole = nameListing({
-    jenis,
-    audience,
-    part,
-    isBrief,
+    ...{ jenis, audience, part, isBrief, periode, created_at },
     status: audience.status(shown.status, of.kind),
-    periode,
-    created_at,
     ...readDue(act.now, due),
     missed: due ? await readMissedDate(act, perkara, (one) => audience.status(one, of.kind)) : null,
     end: part.end ?? null,

@@ -49,7 +49,8 @@ async function readTurn(
   const lastDay = lastDayToAnswer(perkara)
   const isAnswered =
     steps.at(-1)?.tindakan.startsWith('answer') || (lastDay !== null && lastDay < dateOf(act.now))
-  const party = ANSWERS.includes(status) && !isAnswered ? 'anda' : partyOf(act, kind, { ...perkara, status })
+  const party =
+    ANSWERS.includes(status) && !isAnswered ? 'anda' : findParty(act, kind, { ...perkara, status })
   const hasDue = audience.hasDue && shown.hasDue && status !== 'diteruskan'
   const due =
     party === 'anda' && lastDay !== null ? endOfDate(lastDay) : hasDue ? findShownDue(act, perkara) : null
@@ -92,7 +93,11 @@ const OFFICE_OF: Readonly<Record<string, Party>> = { operator_desa: 'desa', pusd
 const NOT_AWAITED = /^(withdraw|merge|request|stop|answer)/
 
 /** Otherwise the office of the step table's first role. */
-function partyOf({ luar }: Act, kind: Kind, { status, jalur }: Pick<Perkara, 'status' | 'jalur'>): Party {
+export function findParty(
+  { luar }: Act,
+  kind: Kind,
+  { status, jalur }: Pick<Perkara, 'status' | 'jalur'>,
+): Party {
   const step = stepsOn(kind, luar).find(
     (one) => one.dari === status && one.jalur === jalur && !NOT_AWAITED.test(one.tindakan),
   )

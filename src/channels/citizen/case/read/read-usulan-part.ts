@@ -5,7 +5,7 @@ import type { Usulan } from '../../../../intake/usulan/public.ts'
 import type { Holder } from '../../../../administration/akses/ticket/holder.ts'
 import { listHoldersPhotos } from './own-photos.ts'
 import type { RujukanPart, UsulanPart } from '../own-case.ts'
-import { findPendampingOfCase } from '../../../../fieldwork/pendamping/client/persetujuan-store.ts'
+import { isOwnToConsent, readOwnPendamping } from '../own-consent.ts'
 
 /** The part of a proposal that is not in other kinds of case, as the holder of its ticket may see it. */
 export async function readUsulanPart(
@@ -19,7 +19,8 @@ export async function readUsulanPart(
     ...{ jenis_usulan, program },
     isDaerah: program !== null && (await findProgramsOf(act, perkara.kode_kabkota)).includes(program),
     rujukan,
-    pendamping: await findPendampingOfCase(act, perkara),
+    pendamping: await readOwnPendamping(act, perkara, holder),
+    isOwnToConsent: isOwnToConsent(holder),
     fotoList: await listHoldersPhotos(act, holder),
   }
 }
