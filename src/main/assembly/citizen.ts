@@ -6,15 +6,11 @@ import { TICKET_LIMITS, TicketLock } from '../../channels/citizen/case/access/ti
 import { CHECK_LIMITS, CheckLimits } from '../../channels/citizen/check/check-limits.ts'
 import { StatusCheck } from '../../channels/citizen/check/check-store.ts'
 import { SmsDesk } from '../../channels/citizen/sms/answer-sms.ts'
-import type { CaseAct } from '../../core/perkara/act.ts'
 import { isAwaited } from '../../core/perkara/citizen/slip.ts'
 import { CariDesa } from '../../core/wilayah/village-search.ts'
 import { loadWilayah, type WilayahList } from '../../core/wilayah/wilayah.ts'
-import { ACTS } from './features.ts'
+import { CASE_ACTS } from './features.ts'
 import type { Setara } from './setara.ts'
-
-/** The acts on all kinds of case: they define what the page of a ticket can show and do. */
-export const CASE_ACTS: readonly CaseAct[] = ACTS.filter((act): act is CaseAct => 'kind' in act)
 
 /** Shared by web pages and SMS: the same query, the same limits, and the same lock on tickets. */
 export interface PublicParts {

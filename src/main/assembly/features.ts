@@ -1,4 +1,4 @@
-import type { AnyAct } from '../../core/perkara/act.ts'
+import type { AnyAct, CaseAct } from '../../core/perkara/act.ts'
 import { refuseUsulOf } from '../../core/perkara/approval/refuse-usul.ts'
 import { feature as perkara } from '../../core/perkara/feature.ts'
 import { feature as pertolongan } from '../../intake/pertolongan/feature.ts'
@@ -46,6 +46,7 @@ import { feature as loket } from '../../administration/loket/feature.ts'
 import { feature as office } from '../../channels/office/feature.ts'
 import { feature as lapangan } from '../../channels/lapangan/feature.ts'
 import { feature as citizen } from '../../channels/citizen/feature.ts'
+import { feature as dampingan } from '../../channels/companion/feature.ts'
 import { feature as published } from '../../measures/published/feature.ts'
 import { feature as open } from '../../channels/open/feature.ts'
 import { joinFeatures } from './join-features.ts'
@@ -102,6 +103,7 @@ export const FEATURES = [
   office,
   lapangan,
   citizen,
+  dampingan,
   published,
   open,
   sharedKinds,
@@ -124,6 +126,9 @@ export const ACTS: readonly AnyAct[] = [
   ...joined.acts,
   refuseUsulOf(joined.acts),
 ]
+
+/** The acts on all kinds of case: they define what the page of a ticket can show and do. */
+export const CASE_ACTS: readonly CaseAct[] = ACTS.filter((act): act is CaseAct => 'kind' in act)
 
 /** Every source of waiting work, other than cases. */
 export const WORK: readonly Work[] = [...joined.work, ...listApprovalWork(ACTS)]

@@ -14,7 +14,7 @@ import { createPadanDeps, createRegistryJobs } from '../../records/padan/public.
 import { CODE_CLEAN_JOB, CODE_JOB } from '../../administration/akses/code/code.ts'
 import { sendCode } from '../../channels/citizen/way-in/send-code.ts'
 import { hasSms, whatsappOf } from '../settings/carriers.ts'
-import { FEATURES } from './features.ts'
+import { CASE_ACTS, FEATURES } from './features.ts'
 import { createImporDeps } from './impor-deps.ts'
 import { joinJobs } from './join-features.ts'
 import { openModelIndividu } from '../../records/linkage/model-individu.ts'
@@ -49,6 +49,7 @@ export function createJobs(
   const deps = {
     ...setara,
     impor: createImporDeps(setara),
+    caseActs: CASE_ACTS,
     openModel: openModelIndividu,
     logSettings: {
       alamat: setara.config.alamat,

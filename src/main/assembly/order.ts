@@ -64,5 +64,5 @@ export const JOB_ORDER: readonly string[] = [
   'indikator.hitung', 'individu.pindah', 'kematian.perkara', 'usulan.foto_hapus', 'keluarga.menunggu_desil',
   'bukaan.hapus', 'isian.buang', 'pendamping.undi', 'sanggahan.lanjut', 'kejadian.tinjau',
   'pengaduan.tutup', 'perubahan.ikuti', 'pemadanan.ganda', 'pemadanan.lintas',
-  'pbi.tempat', 'pbi.kirim',
+  'pbi.tempat', 'pbi.kirim', 'pendamping.bantuan',
 ]

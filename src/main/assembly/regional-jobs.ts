@@ -36,6 +36,7 @@ export const REGIONAL_JOBS: ReadonlySet<string> = new Set([
   'pemadanan.putaran',
   'pemadanan.teruskan',
   'pemadanan.tutup',
+  'pendamping.bantuan',
   'pendamping.undi',
   'penetapan.daerah',
   'penetapan.hidup_lagi',

@@ -22,7 +22,7 @@ import { addFrontRoutes } from '../../channels/citizen/front/front-routes.tsx'
 import { openScanner } from '../adapters/clamd.ts'
 import { readInstansi } from '../adapters/read-instansi.ts'
 import { createPublicParts, type PublicParts } from '../assembly/citizen.ts'
-import { FEATURES } from '../assembly/features.ts'
+import { CASE_ACTS, FEATURES } from '../assembly/features.ts'
 import { createImporDeps } from '../assembly/impor-deps.ts'
 import { sistemOf } from '../assembly/job-list.ts'
 import { openModelIndividu } from '../../records/linkage/model-individu.ts'
@@ -182,6 +182,7 @@ function featureRoutes(
     keystore,
     berkas,
     asal,
+    caseActs: CASE_ACTS,
     office,
     findTasks: (act: Act, typed: string) => findTasks(act, office, typed),
     alamat: config.alamat,

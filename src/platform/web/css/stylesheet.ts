@@ -22,6 +22,7 @@ const FONT_FACE = `@font-face { font-family: "Plus Jakarta Sans"; font-weight: 2
 const OFFICE_PARTS = [
   'base', 'table', 'heading', 'card', 'row', 'tile', 'tag', 'meter', 'button', 'field', 'choice', 'menu', 'data-table', 'frame',
   'home', 'inbox', 'case', 'family', 'month', 'program', 'lists', 'guide', 'paper', 'plain-page', 'preview', 'tour',
+  'companion',
 ].map((name) => `office/${name}.css`)
 
 /** The style sheet of our pages, as built by build.ts. */

@@ -6,7 +6,7 @@ export function PartMeter({ value, max }: { value: number; max: number }): VNode
 }
 
 /** One mark for each step. Words beside it name the current one. */
-export function StepMeter({ steps }: { steps: readonly ('done' | 'now' | undefined)[] }): VNode {
+export function StepMeter({ steps }: { steps: readonly ('done' | 'now' | 'stop' | undefined)[] }): VNode {
   return (
     <span class="meter">
       {steps.map((state) => (
