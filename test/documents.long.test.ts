@@ -37,6 +37,7 @@ const SHAPES: Record<string, (of: (variable: string) => object) => object> = {
     bagian: [of('bagian')],
     ...fill('kop catatan', row(1)),
   }),
+  'papers/paper': () => ({ tabel, tentang: [row(2)], catatan: row(1) }),
   'kejadian/needs': () => ({ tabel }),
   'papers/pengumuman': () => ({ kop: row(1), fakta: [row(2)] }),
   'papers/undangan': () => ({ kop: row(1), tabel: [{ baris: [row(5)] }] }),
