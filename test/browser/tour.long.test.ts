@@ -30,6 +30,8 @@ import type { Setara } from '../../src/main/assembly/setara.ts'
 import { type Walk, walkTour } from './walk-tour.ts'
 import type { Totals } from '../../src/benefits/pembayaran/reconcile/totals.ts'
 import { sumBy } from '../../src/platform/lib/sum.ts'
+import { Reader } from '../support/browser.ts'
+import { readMain } from '../support/citizen/client-upload.ts'
 import { openChromium } from '../support/chromium.ts'
 import { findSignedIn } from '../../src/core/petugas/session-store.ts'
 import { runAct } from '../../src/platform/audit/act.ts'
@@ -439,7 +441,8 @@ test('who enters the demo as an officer finds something that waits for them', as
   for (const peran of PERAN_PETUGAS) {
     const home = await open(peran)
     assert.equal(home.statusCode, 200, peran)
-    if (!/id="(menunggu|peluang|terlambat)"((?!<\/section).)*href="\/petugas/s.test(home.body)) idle.push(peran)
+    if (!/id="(menunggu|peluang|terlambat)"((?!<\/section).)*href="\/petugas/s.test(home.body))
+      idle.push(peran)
   }
   // the visitor freezes the month's list, as the head
   assert.deepEqual(idle, ['penandatangan'])
@@ -471,6 +474,15 @@ test('no officer’s routine work is more than two days late', async () => {
     const overdue = matters.filter(({ name, due }) => ROUTINE.test(name) && due !== null && due < limit)
     assert.deepEqual(overdue, [], nama)
   }
+})
+
+test('the companions have 25 clients or more, at every stage, and one whose refusal can still be appealed', async () => {
+  const reader = new Reader(app)
+  const list = readMain(await reader.get(doorOf('pendamping')))
+  assert.ok(Number(/(\d+) keluarga dampingan/.exec(list)?.[1]) >= 25, list)
+  for (const said of ['Dedi Mulyana', 'Bisa mengajukan keberatan', 'Keberatan: ', 'Sudah sampai di petugas'])
+    assert.ok(list.includes(said), said)
+  assert.match(list, /Masuk daftar [1-9].*Menerima bantuan [1-9]/)
 })
 
 test('an objection and an appeal wait for the verifier as whom a visitor enters', async () => {

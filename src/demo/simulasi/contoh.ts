@@ -26,6 +26,8 @@ export interface Example {
   newcomers: Resident[]
   /** Poor women who head a family, and whom neither the old list nor a village names. */
   passedOver: Resident[]
+  /** The poorest of the other families that nobody lists or proposes. */
+  clients: Resident[]
   /** The data in people's own papers, by NIK. */
   kebenaran: Map<string, Pick<Resident, 'nama_lengkap' | 'tanggal_lahir'>>
 }
@@ -61,6 +63,11 @@ export async function createDemoRegister(
   const proposed = others.filter((keluarga) => !passedOver.includes(keluarga))
   const diusulkan = proposed.splice(0, PROPOSED_FAMILIES)
   const [desa, kementerian, kedua] = Object.values(PROPOSED_LATER).map((n) => proposed.splice(0, n))
+  const taken = new Set([...candidates.filter((keluarga) => !proposed.includes(keluarga)), ...passedOver])
+  const clients = populasi
+    .filter((one) => !taken.has(one) && one.anggota.every((row) => row.terdaftar_sejak === null))
+    .toReversed()
+    .toSorted((a, b) => (a.kebenaran[0]?.desil ?? 10) - (b.kebenaran[0]?.desil ?? 10))
   markDeadWrongly(diusulkan)
   const newcomers = candidates.slice(-CITIZEN - NEWCOMERS, -CITIZEN)
   const baru = new Set([...diusulkan.filter((_, at) => at % NEW_EVERY === 0), ...newcomers])
@@ -86,6 +93,7 @@ export async function createDemoRegister(
     warga: candidates.slice(-CITIZEN).flatMap(headOf),
     newcomers: newcomers.flatMap(headOf),
     passedOver: passedOver.flatMap(headOf),
+    clients: clients.flatMap(headOf),
     kebenaran: new Map(populasi.flatMap(papersOf)),
   }
 }

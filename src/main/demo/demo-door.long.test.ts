@@ -144,7 +144,7 @@ test('visitors come in as one companion, also at once and after a restart, and m
     await Promise.all([new Reader(app), new Reader(app)].map(enter))
     await app.close()
   }
-  assert.equal((await testDb.owner.query('select from pendamping')).rowCount, 1)
+  assert.equal((await testDb.owner.query('select from pendamping')).rowCount, 2)
 })
 
 test('until the first scene the tour asks to wait, and so does a step whose letter does not exist', async () => {

@@ -11,7 +11,7 @@ import type { PadanDeps } from '../../records/padan/public.ts'
 import { PERAN_PETUGAS, type PeranPetugas } from '../../core/petugas/petugas.ts'
 import { tokenPetugas } from '../../core/petugas/petugas-command.ts'
 import { startSession } from '../../core/petugas/session-store.ts'
-import { setSession } from '../../fieldwork/pendamping/pendamping-routes.tsx'
+import { setPendampingCookie } from '../../channels/companion/request-session.ts'
 import { COLLEAGUES, LOCAL_OFFICERS, OFFICERS } from '../../demo/simulasi/month/officers.ts'
 import type { Saga, TryOut } from '../../demo/simulasi/month/stage.ts'
 import type { Setara } from '../assembly/setara.ts'
@@ -90,7 +90,7 @@ export function demoDoorRoutes(setara: Setara): (app: FastifyInstance) => void {
         return sendAnswer(reply, redirectAnswer(request.query.ke ?? '/petugas'))
       })
       routes.get(addressOf(bahasa, doorOf('pendamping')), async (request, reply) => {
-        setSession(request, reply, await startPendampingSession())
+        setPendampingCookie(request, reply, await startPendampingSession())
         return sendAnswer(reply, redirectAnswer(addressOf(bahasa, '/pendamping')))
       })
     }

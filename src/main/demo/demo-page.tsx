@@ -231,6 +231,7 @@ function Steps({ bahasa }: Props): VNode {
           <ListRow title={`${at + 1}. ${title}`} hint={hint} href={addressOf(bahasa, tourDoorOf(step))} />
         )
       })}
+      <ListRow {...wordsOf(bahasa, 'pintu.pendamping')} href={addressOf(bahasa, doorOf('pendamping'))} />
     </Panel>
   )
 }

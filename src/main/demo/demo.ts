@@ -196,9 +196,9 @@ async function playOn(
     const progress = { done: notes.done, onDay, onDone: keep }
     if (notes.today === undefined) await playScenes(stage, scenesOfMonth(periode), clock, progress)
     else {
-      const { kemudian, terdaftar, newcomers, passedOver } = contoh
+      const { kemudian, terdaftar, newcomers, passedOver, clients } = contoh
       const readLetter = (perkara_id: string) => openLetter(setara, perkara_id)
-      const people = { cast: chooseCast(terdaftar), newcomers, passedOver, stories: notes.stories }
+      const people = { cast: chooseCast(terdaftar), newcomers, passedOver, clients, stories: notes.stories }
       await appointLocal(setara, people.cast.villagers[0]?.kode_desa, periode)
       notes.others ??= await joinOthers(setara, stage, others, notes.tokens)
       const saga: Saga = {

@@ -22,7 +22,7 @@ import {
   recordInsured,
   signInsurance,
 } from './insurance.ts'
-import { accompanyWomen } from './companion.ts'
+import { accompanyFamilies, accompanyLatest } from './companion.ts'
 import {
   askToday,
   DAYS_UNTIL_SIGNED,
@@ -98,11 +98,11 @@ function besides(periode: string): readonly Scene<Saga>[] {
     [on('02'), '10:00', 'adegan.pesertaPbi', recordInsured],
     [on('02'), '10:00', '', doUrgent],
     [on('03'), '09:00', 'adegan.tanpaNik', proposeWithoutNik],
-    [on('03'), '11:00', 'adegan.pendamping', accompanyWomen(0)],
     [on('04'), '09:00', 'adegan.banjir', listByEvent],
     [on('04'), '14:00', 'adegan.dilengkapi', completeAll],
     [on('05'), '10:00', 'adegan.bantuanBanjir', helpEvacuees],
     [on('05'), '11:00', 'adegan.pesertaDiganti', proposeExchange],
+    [on('08'), '16:00', 'adegan.pendamping', accompanyFamilies(0)],
     [on('10'), '09:00', 'adegan.keDukcapil', sendReferrals],
     [on('16'), '10:00', 'adegan.sesudah14Hari', decideLeaving],
     [on('18'), '09:00', 'adegan.banjirDitutup', closeEvent],
@@ -125,6 +125,7 @@ function secondMonth(periode: string): readonly Scene<Saga>[] {
     [on('08'), '09:00', 'adegan.daftarLama', importOldRegister],
     [on('08'), '16:00', 'adegan.kunjunganUlang', visitAgain],
     [on('09'), '09:00', 'adegan.kematian', mourn],
+    [on('09'), '09:00', '', accompanyFamilies(1)],
     [on('10'), '09:00', 'adegan.pembaruan', visitOldData],
     [on('11'), '09:00', 'adegan.perkawinan', marry],
     [on('11'), '11:00', 'adegan.perceraian', divorce],
@@ -163,8 +164,9 @@ function lastDays(today: string): readonly Scene<Saga>[] {
       (saga) => meetWithoutQuorum({ ...saga, residents: saga.cast.villagers }),
     ],
     [ago(2), '14:00', 'adegan.kunjungan', visitMost],
+    [ago(2), '14:00', '', accompanyFamilies(2)],
     [ago(1), '09:00', 'adegan.verifikasiMulai', verifySome],
-    [ago(1), '09:30', 'adegan.pendamping', accompanyWomen(1)],
+    [ago(1), '09:00', 'adegan.pendamping', accompanyLatest],
     [ago(1), '10:00', 'adegan.permintaan', askToday],
     [ago(1), '10:00', 'adegan.tanggapan', answerNarrowing],
     [ago(1), '14:00', 'adegan.banyakDibuka', lookUpMany],

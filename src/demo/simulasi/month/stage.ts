@@ -2,6 +2,7 @@ import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import type { Cast } from '../cast.ts'
 import type { Example } from '../contoh.ts'
 import type { Habits } from '../other-regencies.ts'
+import type { DemoPendamping } from './companion.ts'
 import type { Fate } from './fate.ts'
 import type { Team } from './officers.ts'
 import type { Receipt } from './visitor.ts'
@@ -91,8 +92,10 @@ export interface Saga extends Stage {
   newcomers: readonly Resident[]
   /** Women who head a poor family, and whom nobody has proposed. */
   passedOver: readonly Resident[]
-  /** The companion signs in. Returns her session. */
-  signInPendamping(): Promise<string>
+  /** Other families whom nobody has proposed, and whom a companion finds. */
+  clients: readonly Resident[]
+  /** A companion signs in. Returns the session. */
+  signInPendamping(this: void, who: DemoPendamping): Promise<string>
   /** The files of proposals of the last days. */
   kemudian: Example['kemudian']
   /** What has happened to whom. */
