@@ -25,7 +25,18 @@ const MANUAL = readFileSync(join(root, 'docs', 'manual', 'reading-the-code.md'),
 const FOLDERS = MANUAL.match(/(?<=^\| `)src\/(main|\w+\/\w+)(?=` \|)/gm) ?? []
 const ORDER = FOLDERS.map((path) => basename(path))
 // Folders that are all HTTP and HTML.
-const EDGE = ['web', 'http', 'office', 'lapangan', 'citizen', 'open', 'released', 'latihan', 'main']
+const EDGE = [
+  'web',
+  'http',
+  'office',
+  'lapangan',
+  'citizen',
+  'companion',
+  'open',
+  'released',
+  'latihan',
+  'main',
+]
 const DECLARATION =
   /^(?:export )?(?:default )?(?:async )?(?:function\*?|class|interface|type|const|let) +([A-Za-z_$][\w$]*)/gm
 const MAX_FUNCTION = 60
@@ -272,6 +283,7 @@ const FOR_ALL_KINDS = [
   'administration/loket/give-pin',
   'channels/citizen/paper/enter-contest',
   'fieldwork/pendamping/',
+  'channels/companion/',
 ].map((path) => `src/${path}`)
 
 test('no page for the tickets of all kinds asks for a kind by its name', () => {

@@ -343,7 +343,7 @@ for (const [mode, luar, n] of [
   testMode("an objection through a companion, with the log's promise", async () => {
     const warga = await createCitizen(regency, named('Bu Berada'))
     await citizen.page.goto(`${home}/pendamping`)
-    await citizen.go('Sampaikan sanggahan')
+    await citizen.go('Sanggahan')
     await fits('companion objection')
     await answer({ ...seen, kode_desa: DESA, nama_lengkap: named('Bu Berada') })
     await citizen.unfold('Bukti kiriman')

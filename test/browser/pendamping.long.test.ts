@@ -8,7 +8,8 @@ import { addCaseRoutes } from '../../src/channels/citizen/case/case-routes.tsx'
 import { createApp } from '../../src/platform/http/app.ts'
 import type { PasskeyOrigin } from '../../src/platform/keys/passkey.ts'
 import { addPendamping, pausePendamping } from '../../src/fieldwork/pendamping/pendamping-command.ts'
-import { pendampingRoutes } from '../../src/fieldwork/pendamping/pendamping-routes.tsx'
+import { pendampingRoutes } from '../../src/channels/companion/companion-routes.tsx'
+import { CASE_ACTS } from '../../src/main/assembly/features.ts'
 import { uuidFrom } from '../../src/platform/lib/uuid.ts'
 import { findCatatan } from '../../src/core/perkara/catatan.ts'
 import { getRow } from '../../src/core/perkara/perkara-store.ts'
@@ -16,6 +17,7 @@ import { requestCompletion } from '../../src/intake/usulan/small-acts.ts'
 import { usulan } from '../../src/intake/usulan/steps.ts'
 import { BAHASA, addressOf } from '../../src/platform/lib/words/words.ts'
 import { loadWilayah } from '../../src/core/wilayah/wilayah.ts'
+import { answerQuestions, Reader } from '../support/browser.ts'
 import { assertFit } from '../support/axe.ts'
 import { caseWeb } from '../support/citizen/case-web.ts'
 import { addAuthenticator, findPort } from '../support/outside/authenticator.ts'
@@ -48,6 +50,7 @@ before(async () => {
     proxies: 0,
     routes: [
       pendampingRoutes({
+        caseActs: CASE_ACTS,
         ...setara,
         asal,
         berkas,
@@ -87,7 +90,7 @@ test('a device is registered with the code, only once, and its passkey signs its
   await page.waitForURL('**/pendamping/masuk')
   await press(page, 'Masuk dengan kunci sandi')
   await page.waitForURL('**/pendamping')
-  assert.match(await page.innerText('main'), /Bu Ningsih, Rumah Singgah Melati/)
+  assert.match(await page.innerText('header'), /Bu Ningsih\s+Rumah Singgah Melati/)
   const [cookie] = (await context.cookies()).filter((one) => one.name === 'pendamping')
   assert.ok(cookie?.httpOnly)
   assert.equal(cookie.sameSite, 'Strict')
@@ -119,50 +122,36 @@ test('signing in again ends the browser’s earlier session', async () => {
 
 test('a case from the form to the receipt; only its companion has it in the list', async () => {
   await page.goto(`${asal.origin}/pendamping/usulan`)
-  await press(page, 'Kirim usulan')
+  await press(page, 'Lanjut')
   assert.match(await page.title(), /^Kesalahan: /)
-  assert.equal(await page.locator('.govuk-error-summary li').count(), 3)
-  await page.selectOption('#kode_desa', '3201011001')
-  await page.fill('#nama_lengkap', 'Bu Sariyem')
-  await page.fill('#tanggal_lahir-tahun', '61')
-  await page.fill('#catatan', 'dia waria, butuh KTP')
-  await page.check('input[value=cap_jempol]')
+  assert.equal(await page.locator('.govuk-error-summary li').count(), 2)
   await page.check('input[value=semua]')
+  await page.check('input[value=cap_jempol]')
   await page.setInputFiles('#bukti', {
     name: 'jempol.png',
     mimeType: 'image/png',
     buffer: Buffer.from('foto'),
   })
-  await press(page, 'Kirim usulan')
-  assert.match(await page.innerText('.govuk-error-summary'), /hal yang sangat pribadi/)
-  await page.fill('#catatan', 'Butuh KTP dan kursi roda.')
-  assert.ok(await page.isChecked('input[value=cap_jempol]'), 'what was typed is still there')
-  await page.setInputFiles('#bukti', {
-    name: 'jempol.png',
-    mimeType: 'image/png',
-    buffer: Buffer.from('foto'),
+  await page.fill('#cari', 'Pondok Rajeg Cibinong')
+  await press(page, 'Lanjut')
+  const form = new Reader(app)
+  for (const { name, value } of await context.cookies()) form.setCookie(name, value)
+  await form.get('/pendamping/usulan/tempat')
+  await answerQuestions(form, {
+    tempat: { kode_desa: '3201011001', alamat_jenis: 'tetap' },
+    ...{ nama: { nama_lengkap: 'Bu Sariyem' }, lahir: { tahun: '1961' }, punya_nik: { punya_nik: 'belum' } },
+    ...{ kelamin: {}, ibu: {}, keadaan: {}, cara: {}, kabar: {} },
   })
-  await press(page, 'Kirim usulan')
-  assert.match(await page.innerText('.govuk-notification-banner'), /kami baca: 1961[^]*Lampirkan lagi/)
-  await page.setInputFiles('#bukti', {
-    name: 'jempol.png',
-    mimeType: 'image/png',
-    buffer: Buffer.from('foto'),
-  })
-  await press(page, 'Kirim usulan')
-  const receipt = await page.innerText('main')
-  assert.match(receipt, /Serahkan tiket dan PIN/)
+  await page.goto(`${asal.origin}/pendamping/usulan/periksa`)
+  await page.click('form[action$="/kirim"] button')
+  assert.match(await page.innerText('main'), /Serahkan tiket dan PIN/)
   await page.reload()
-  assert.match(
-    await page.innerText('main'),
-    /sudah pernah dikirim/,
-    'sent again it is the same case, without its PIN',
-  )
+  assert.match(await page.innerText('main'), /Tidak ada yang tersimpan dua kali/, 'and no PIN again')
   await page.goto(`${asal.origin}/pendamping/kasus`)
   await page.click('main table a')
   assert.match(
     await page.innerText('main'),
-    /Bu Sariyem[\s\S]*Sudah sampai di petugas[\s\S]*Cap jempol[\s\S]*8 Februari 2027/,
+    /Bu Sariyem[^]*10 November 2027[^]*Sudah sampai di petugas[^]*Cap jempol/,
   )
 
   const foreign = await dampingi(regency, berkas, yusuf, dampinganOf('Pak Made'))
@@ -184,7 +173,7 @@ test('an officer asks something: the companion reads until when, and answers in 
   const asked = { perkara_id, peristiwa_id: uuidFrom('tanya'), ke: 'perlu_dilengkapi' } as const
   await act(regency, 'budi', (a) => requestCompletion.take(a, [{ ...asked, kata: 'Siapa nama ibunya?' }]))
   await page.goto(`${asal.origin}/pendamping/kasus/${tiket}`)
-  assert.match(await page.innerText('main'), /paling lambat: 24 November 2026[\s\S]*Siapa nama ibunya\?/)
+  assert.match(await page.innerText('main'), /Batasnya 24 November 2026[\s\S]*Siapa nama ibunya\?/)
   await press(page, 'Kirim jawaban')
   assert.match(await page.title(), /^Kesalahan: /)
   await page.fill('#jawaban', 'Namanya Tukiyem.')
@@ -248,7 +237,8 @@ test('a session ends after half an hour without a request, after twelve hours, o
   await at(100 + 720)
   assert.equal(await isIn(), false)
   await signIn(page)
-  await press(page, 'Keluar')
+  await page.click('.who summary')
+  await page.click('.who button')
   await page.waitForURL('**/pendamping/masuk')
   assert.equal(await isIn(), false)
   await signIn(page)
@@ -333,7 +323,17 @@ test('every page in every language: axe finds nothing, nothing scrolls sideways'
   const state = await context.storageState()
   const narrow = await browser.newContext({ storageState: state, viewport: { width: 320, height: 640 } })
   const seen = await narrow.newPage()
-  const paths = ['', '/masuk', '/daftar', '/kasus', '/usulan'].map((path) => `/pendamping${path}`)
+  const { tiket } = await dampingi(regency, berkas, ningsih, dampinganOf('Bu Sempit'))
+  const paths = [
+    '',
+    '/masuk',
+    '/daftar',
+    `/kasus/${tiket}`,
+    '/usulan',
+    '/unggah',
+    '/laporan',
+    '/lembaga',
+  ].map((path) => `/pendamping${path}`)
   for (const bahasa of BAHASA)
     for (const path of [...paths, '/kasus/cabut']) {
       const answer = await seen.goto(asal.origin + addressOf(bahasa, path))

@@ -24,6 +24,15 @@ export class Reader {
     return this.#follow({ method: 'POST', url, payload: encode(fields) })
   }
 
+  /** Sends a form that can have files. */
+  async upload(url: string, fields: Readonly<Record<string, string | File>>) {
+    const form = new FormData()
+    for (const [name, value] of Object.entries(fields)) form.set(name, value)
+    const sent = new Response(form)
+    const type = sent.headers.get('content-type') ?? ''
+    return this.#follow({ method: 'POST', url, payload: Buffer.from(await sent.arrayBuffer()) }, type)
+  }
+
   /** Gives it a cookie, as if a page had set it. */
   setCookie(name: string, value: string): this {
     this.#kuki.set(name, value)
@@ -35,7 +44,10 @@ export class Reader {
     return [...this.#kuki].map(([name, value]) => `${name}=${value}`).join('; ')
   }
 
-  async #follow(request: { method: 'GET' | 'POST'; url: string; payload?: string }) {
+  async #follow(
+    request: { method: 'GET' | 'POST'; url: string; payload?: string | Buffer },
+    type = 'application/x-www-form-urlencoded',
+  ) {
     const answer = await this.#app.inject({
       ...request,
       remoteAddress: this.#ip,
@@ -44,7 +56,7 @@ export class Reader {
         accept: 'text/html',
         cookie: this.cookieHeader(),
         ...(request.payload !== undefined && {
-          'content-type': 'application/x-www-form-urlencoded',
+          'content-type': type,
           origin: 'http://localhost:80',
         }),
       },
@@ -103,7 +115,7 @@ export async function answerQuestions(reader: Reader, isi: FormAnswers): Promise
 }
 
 /** The links of the list of answers to the questions that are not asked on the way. */
-const OPTIONAL = /href="([^"]*\/usul\/(bukti))"/g
+const OPTIONAL = /href="([^"]*\/usul(?:an)?\/(bukti))"/g
 const SKIPPABLE = ['akomodasi', 'kesulitan', 'kepala', 'nik_kepala']
 
 /** Opens the page of a case with ticket and PIN, and gives access to its forms. */

@@ -4,7 +4,8 @@ import { createSharedCountsForTest } from '../support/citizen/shared-counts.ts'
 import { pino } from 'pino'
 import { createApp } from '../../src/platform/http/app.ts'
 import { createTiket } from '../../src/platform/lib/codes/crockford.ts'
-import { pendampingRoutes } from '../../src/fieldwork/pendamping/pendamping-routes.tsx'
+import { pendampingRoutes } from '../../src/channels/companion/companion-routes.tsx'
+import { CASE_ACTS } from '../../src/main/assembly/features.ts'
 import { revokePersetujuan } from '../../src/fieldwork/pendamping/client/revoke-persetujuan.ts'
 import { runPendamping } from '../../src/fieldwork/pendamping/run-pendamping.ts'
 import { createSesi } from '../../src/fieldwork/pendamping/session/session-store.ts'
@@ -37,6 +38,7 @@ const app = createApp({
   perMinute: 1e9,
   routes: [
     pendampingRoutes({
+      caseActs: CASE_ACTS,
       ...{ ...regency.setara, berkas, wilayah: loadWilayah(), sharedCounts: createSharedCountsForTest() },
       asal: { origin: 'http://localhost:8080', rpID: 'localhost' },
     }),

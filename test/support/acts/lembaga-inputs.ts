@@ -29,4 +29,6 @@ export const LEMBAGA_INPUTS: Readonly<Record<string, Prepare>> = {
   suspendPendamping: accredited,
   restorePendamping: accredited,
   endPendamping: accredited,
+  appointCoordinator: accredited,
+  relieveCoordinator: accredited,
 }

@@ -8,7 +8,7 @@ import {
   type TicketLimits,
 } from '../../../src/channels/citizen/case/access/ticket-lock.ts'
 import { createSharedCountsForTest } from './shared-counts.ts'
-import { CASE_ACTS } from '../../../src/main/assembly/citizen.ts'
+import { CASE_ACTS } from '../../../src/main/assembly/features.ts'
 
 /**
  * The dependencies of a case's pages, on a test's own database. The rate limits are high, because all test requests

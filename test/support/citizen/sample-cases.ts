@@ -53,6 +53,7 @@ export function madeUpCases(sharedCounts: SharedCounts): Omit<CaseDeps, 'now'> {
     passOn: async () => false,
     prove: async () => '',
     revoke: async () => null,
+    consent: async () => [],
   }
   const limits = { ...TICKET_LIMITS, triesPerNetwork: 1e9 }
   return {
@@ -148,6 +149,7 @@ const USULAN = {
   program: null,
   rujukan: null,
   pendamping: null,
+  isOwnToConsent: true,
   fotoList: [],
 } as const
 
@@ -251,6 +253,7 @@ const CASES: ReadonlyMap<string, OwnCase> = new Map<string, OwnCase>([
         pendamping: {
           ...{ nama: 'Bu Ningsih', lembaga: 'Rumah Singgah Melati', waktu: at(2), sampai: '2027-05-02' },
           ...{ keperluan: ['mengusulkan', 'melengkapi'], cara: 'dua_saksi' },
+          ...{ pemegang_id: '', isShared: false, isUnproven: false, readings: [] },
         },
       },
     },
