@@ -127,7 +127,7 @@ test('the home page of a very long queue drops its most urgent case when others 
   await act(regency, 'sistem', (own) => createIndividuBulk(own, villagers))
   await ask('budi', 'POST', '/api/v1/anomali/referDesa', { kode_desa: DESA, peristiwa_id: randomUUID() })
   const before = (await ask('rina', 'GET', '/petugas')).body
-  const [, first = ''] = /class="button last" href="\/petugas\/kasus\/([\w-]+)/.exec(before) ?? []
+  const [, first = ''] = /href="\/petugas\/kasus\/([\w-]+)/.exec(before) ?? []
   assert.ok(readMenuCount(before) >= LARGE_BACKLOG)
   for (const who of ['sri', 'rina'] as const)
     await act(regency, who, (own) =>
