@@ -114,7 +114,7 @@ test('a stored proposal that never left does not read "sent", and waits as endor
 })
 
 test('protected people wait in the office’s queue, without their names, until they have answered', async () => {
-  assert.match(await see(sri, '/petugas'), /izin orang yang dilindungi 4/)
+  assert.match(await see(sri, '/petugas'), /izin orang yang dilindungi · 4/)
   assert.doesNotMatch(await see(sri, '/petugas/izin'), /Ningsih|Khusus/)
   assert.match(await read(hiding.perkara_id), /Menunggu izin Anda.*operator desa juga bisa melihat/)
   assert.equal((await rina.browser.get('/petugas/izin')).statusCode, 403)
@@ -127,7 +127,7 @@ test('protected people wait in the office’s queue, without their names, until 
   await answer(hiding, { jawaban_izin: 'setuju', alamat_pilihan: 'Jl. Bersih 1', kode_desa: DESA_LAIN })
   await answer(special, { jawaban_izin: 'setuju', alamat_pilihan: 'Jl. Tegar 2', kode_desa: DESA })
   await answer(declining, { jawaban_izin: 'menolak' })
-  assert.match(await see(sri, '/petugas'), /izin orang yang dilindungi 1/)
+  assert.match(await see(sri, '/petugas'), /izin orang yang dilindungi · 1/)
   assert.match(await see(hendra, '/petugas/pengesahan'), /belum ditanya izinnya: [^(]+\(1\)/)
   assert.match(await see(hendra, '/petugas/izin'), /Menolak.*budi Usulkan/)
   assert.match(await read(declining.perkara_id), /Tidak dikirim, sesuai pilihan Anda.*program daerah/)

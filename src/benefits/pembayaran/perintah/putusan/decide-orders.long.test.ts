@@ -128,7 +128,7 @@ test('a lost file is withdrawn with its copy, and what it kept from a mover, a s
   await take({ guna_daftar: 'lihat' })
   assert.match(
     await read('hendra'),
-    /daftar siap .* Serahkan kepada penyalur.* Lihat daftar .* hanya untuk dilihat/,
+    /Serahkan kepada penyalur.* daftar siap .* Lihat daftar .* hanya untuk dilihat/,
   )
   const [opened] = await act(regency, actor('sistem'), (own) => findTaken(own, [ani.individu_id], '3201'))
   assert.equal(opened?.keperluan, 'lihat_daftar')
