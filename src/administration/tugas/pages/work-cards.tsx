@@ -96,13 +96,15 @@ function NamedRow({ same, now }: { same: Task; now: Date }): VNode {
 
 function KindRow({ kind, tasks, now }: { kind: WorkKind; tasks: readonly Task[]; now: Date }): VNode {
   const matters = tasks.flat()
+  // no danger hides behind another
+  const named = new Set((kind === 'bahaya' ? matters : matters.slice(0, 1)).map(({ text }) => text))
   return (
     <ListRow
       href={inboxHref({ golongan: kind })}
       icon={WORK_ICONS[kind]}
       tone={kind === 'bahaya' ? 'bad' : ''}
       title={`${say(`golongan.${kind}`)} · ${tasks.length}`}
-      hint={say('beranda.berikutnya', { tugas: matters[0]?.text ?? '' })}
+      hint={say('beranda.berikutnya', { tugas: [...named].join('; ') })}
       end={<TaskDue matters={matters} now={now} />}
     />
   )
