@@ -156,8 +156,8 @@ test('a report shows what reached those who are owed, the excess apart, and its 
     /\(BPNT\) Rp400\.000 dari Rp1\.000\.000 perkiraan Rp600\.000 5 temuan 4 tugas Anda/,
   )
   assert.deepEqual(
-    mainOf(await open('budi', INDEX)).match(/(?<=<progress class="meter" )value="\d+" max="\d+"/g),
-    ['value="400000" max="1000000"'],
+    mainOf(await open('budi', INDEX)).match(/(?<=<progress class="meter" )value="[\d.]+" max="\d+"/g),
+    ['value="0.4" max="1"'],
     'the excess fills no meter, and an unknown amount has none',
   )
   assert.match(await read('gita', BPNT), /Tersalur Rp400\.000/)

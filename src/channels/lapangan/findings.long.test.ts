@@ -151,14 +151,14 @@ test('somebody who lived alone and is said to be alive after all returns to the 
   const resting = await read(`/petugas/kasus/${perkara_id}`, 'dewi')
   assert.match(resting, /Meninggal, menurut keluarganya/)
   assert.doesNotMatch(resting, /missVisit|recordVerifikasiLapangan/)
-  assert.match(await read(url), /<td[^>]*>verifikator, karena temuan/)
-  assert.match(await read(url, 'rina'), /<td[^>]*>dinas sosial</)
+  assert.match(await read(url), /giliran: verifikator, karena temuan/)
+  assert.match(await read(url, 'rina'), /giliran: dinas sosial</)
   assert.match(await read('/petugas/kematian'), /Pak Sebatang/)
   assert.equal(await listed(keluarga_id), undefined)
   const said = { individu_id: ids[0], arah: 'hidup', sumber: 'desa', bukti: 'Datang ke kantor.' }
   await ask('rina', 'POST', '/api/v1/individu/tellKematian', { ...said, peristiwa_id: randomUUID() })
   assert.deepEqual(await listed(keluarga_id), ['Pak Sebatang'])
-  assert.match(await read(url), /<td[^>]*>petugas lapangan</)
+  assert.match(await read(url), /giliran: petugas lapangan</)
   assert.deepEqual(await countQueued(), { ...before, queued: 1 })
   await catchUpFindings(regency.setara, actor('sistem'))
   assert.deepEqual(await query('select status from tindak_lanjut where individu_id = $1', ids[0]), [

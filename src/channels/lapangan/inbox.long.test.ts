@@ -209,7 +209,7 @@ test('when the second of three photos is cut off, the answers count, both sides 
   await step(regency, perkara_id, 'warga', 'withdrawUsulan', 'ditarik')
   for (const bytes of [inside, kitchen, kitchen])
     assert.equal((await phone.sendFoto(sent.kiriman_id, bytes)).statusCode, 200)
-  const [, href = ''] = /href="([^"]+)"><img [^]*3 dari 3 sudah sampai/.exec(await page()) ?? []
+  const [, href = ''] = /3 dari 3 sudah sampai[^]*?href="([^"]+)"><img /.exec(await page()) ?? []
   assert.equal((await ask('budi', 'GET', href)).headers['content-type'], 'image/jpeg')
   assert.deepEqual(
     [(await ask('wayan', 'GET', href)).statusCode, (await ask('rina', 'GET', href)).statusCode],

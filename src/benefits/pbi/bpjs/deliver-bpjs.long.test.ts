@@ -64,7 +64,7 @@ test('an emergency is delivered and answered on the same day, and nobody reads o
   const { perkara_id } = await grantEmergency(regency, 'Bu Gawat')
   assert.match(await read(perkara_id), /Disetujui, belum disampaikan ke BPJS/)
   assert.doesNotMatch(await read(perkara_id), TOLD)
-  assert.match(wordsOf(await budi.browser.get('/petugas')), /Sampaikan keputusan ke BPJS 1/)
+  assert.match(wordsOf(await budi.browser.get('/petugas')), /Sampaikan keputusan ke BPJS · 1/)
   assert.match(wordsOf(await budi.browser.get('/petugas/peserta')), /Darurat: hubungi BPJS hari ini/)
   await recordOn(perkara_id, 'deliverBpjs.didaftarkan_bpjs')
   assert.match(await read(perkara_id), /Menunggu jawaban BPJS/)

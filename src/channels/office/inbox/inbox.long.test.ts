@@ -101,7 +101,7 @@ test('a family is one task, each of its matters has one link, and its page lists
   assert.match(textOf(row, ' '), /Pastikan laporan kematian Bayu/)
   assert.equal(linksOf(row).length, 2)
   const page = textOf(await read('budi', familyHref(dead.individu_id, 'diperiksa')), ' ')
-  assert.match(page, /Tugas Anda untuk keluarga ini .* Pastikan laporan kematian/)
+  assert.match(page, /Pastikan laporan kematian Tugas Anda untuk keluarga ini/)
 })
 
 test('what concerns a sealed member stands alone, without her name', async () => {
