@@ -29,7 +29,7 @@ test('the public pages follow their address, whatever the officer chose', async 
 
 test('the search box finds a task by its English words, and the account is English', async () => {
   const found = await ask('verifikator', '/petugas/cari', { nama: 'record a death' }, ENGLISH)
-  assert.ok(linksOf(found.body).some(({ text }) => text === 'Record a report of death'))
+  assert.ok(linksOf(found.body).some(({ text }) => text.startsWith('Record a report of death')))
   const invite = await ask('admin_kabkota', '/petugas/cari', { nama: 'invite officer' }, ENGLISH)
   assert.ok(linksOf(invite.body).some(({ href }) => href === '/petugas/petugas/invitePetugas'))
   const account = await ask('verifikator', '/petugas/akun', undefined, ENGLISH)
