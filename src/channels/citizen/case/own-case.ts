@@ -141,6 +141,8 @@ export interface MissedDate {
 export interface Related
   extends Pick<OwnCase, 'jenis' | 'status' | 'due' | 'isLate' | 'created_at' | 'words' | 'isMinistrys'> {
   isKeberatan: boolean
+  /** An appeal about a programme, and not about the case's decision. */
+  isAboutAid?: boolean
   isReasonClosed?: boolean
   /** An appeal against a decision that was recorded by mistake, and taken back since. */
   isMoot?: boolean
