@@ -139,8 +139,14 @@ test('a case from the form to the receipt; only its companion has it in the list
   await form.get('/pendamping/usulan/tempat')
   await answerQuestions(form, {
     tempat: { kode_desa: '3201011001', alamat_jenis: 'tetap' },
-    ...{ nama: { nama_lengkap: 'Bu Sariyem' }, lahir: { tahun: '1961' }, punya_nik: { punya_nik: 'belum' } },
-    ...{ kelamin: {}, ibu: {}, keadaan: {}, cara: {}, kabar: {} },
+    nama: { nama_lengkap: 'Bu Sariyem' },
+    lahir: { tahun: '1961' },
+    punya_nik: { punya_nik: 'belum' },
+    kelamin: {},
+    ibu: {},
+    keadaan: {},
+    cara: {},
+    kabar: {},
   })
   await page.goto(`${asal.origin}/pendamping/usulan/periksa`)
   await page.click('form[action$="/kirim"] button')

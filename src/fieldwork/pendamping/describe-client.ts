@@ -27,8 +27,16 @@ export function describeClient(perkara_id: string, stated: StatedClient, today: 
   const pesan = [catatan, findDangers(anggota).length > 0 ? anggota : ''].join('\n').trim()
   const kepala = stated.isHead ? { kepala: 'sendiri' } : {}
   return {
-    ...{ perkara_id, kanal: 'web', pengusul: 'diri', sumber_usulan: 'pendamping', kenal: 'tidak' },
-    ...{ jenis_usulan: 'masuk_dtks', program: null, no_kk, bukti: [], kriteria: tickedKriteria([]) },
+    perkara_id,
+    kanal: 'web',
+    pengusul: 'diri',
+    sumber_usulan: 'pendamping',
+    kenal: 'tidak',
+    jenis_usulan: 'masuk_dtks',
+    program: null,
+    no_kk,
+    bukti: [],
+    kriteria: tickedKriteria([]),
     jalur: isSecret(stated) ? 'khusus' : 'langsung',
     fakta: { ...NOT_ASKED, ...klien, nama_ibu_kandung, nama_pilihan },
     ...describeCover(stated),

@@ -173,8 +173,12 @@ async function findKlien(act: Act, fakta: IndividuFakta, sama: Same | null): Pro
 function addConsentHash(pendamping: Pendamping, { usul, persetujuan }: ClientFiling): string {
   const { bukti, keperluan, saksi, ...rest } = persetujuan
   const said = canonicalJson({
-    ...{ ...rest, keperluan: [...keperluan], saksi: [...saksi], bukti: bukti && sidikOf(bukti) },
-    ...{ pendamping: pendamping.pendamping_id, perkara: usul.perkara_id },
+    ...rest,
+    keperluan: [...keperluan],
+    saksi: [...saksi],
+    bukti: bukti && sidikOf(bukti),
+    pendamping: pendamping.pendamping_id,
+    perkara: usul.perkara_id,
   })
   const asked = { jalur: usul.jalur, tersegel: usul.tersegel ? 'ya' : '' }
   return JSON.stringify({
@@ -195,8 +199,18 @@ async function sealConsent(
   const key = openedSubjectKey(act, made.individu_id)
   const typed = { nama: shownName(fakta), orang: anggota.length + 1 }
   return {
-    ...{ ...made, urutan: 1, pendamping_id, kode_kabkota, kode_desa: fakta.kode_desa },
-    ...{ keperluan, sampai, bahasa, cara, didengar: false, bantuan: null, unggahan_id: unggahan_id ?? null },
+    ...made,
+    urutan: 1,
+    pendamping_id,
+    kode_kabkota,
+    kode_desa: fakta.kode_desa,
+    keperluan,
+    sampai,
+    bahasa,
+    cara,
+    didengar: false,
+    bantuan: null,
+    unggahan_id: unggahan_id ?? null,
     // by what the form asked: that the register hides her must not show in what the coordinator sees
     lembaga_id: isShared && usul.jalur !== 'khusus' ? lembaga_id : null,
     tersegel: jalur === 'khusus',

@@ -253,7 +253,10 @@ const CASES: ReadonlyMap<string, OwnCase> = new Map<string, OwnCase>([
         pendamping: {
           ...{ nama: 'Bu Ningsih', lembaga: 'Rumah Singgah Melati', waktu: at(2), sampai: '2027-05-02' },
           ...{ keperluan: ['mengusulkan', 'melengkapi'], cara: 'dua_saksi' },
-          ...{ pemegang_id: '', isShared: false, isUnproven: false, readings: [] },
+          pemegang_id: '',
+          isShared: false,
+          isUnproven: false,
+          readings: [],
         },
       },
     },

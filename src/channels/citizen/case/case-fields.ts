@@ -62,6 +62,9 @@ export function readTicketPin(body: {
 const ConsentField = Type.Optional(Type.String({ maxLength: 200 }))
 export const ConsentBody = Type.Object({
   ...SessionBody.properties,
-  ...{ kode: ConsentField, nama: ConsentField, keperluan: ConsentField },
-  ...{ sendiri: ConsentField, perpanjang: ConsentField },
+  kode: ConsentField,
+  nama: ConsentField,
+  keperluan: ConsentField,
+  sendiri: ConsentField,
+  perpanjang: ConsentField,
 })

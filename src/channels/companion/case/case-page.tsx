@@ -20,7 +20,7 @@ import {
   formatDueTag,
   formatNextStep,
   formatRefusal,
-  formatStanding,
+  formatClientStanding,
   listStageMarks,
 } from '../list/standing-words.ts'
 import { AnswerSection, sayFault, type TypedAnswer } from './answer-section.tsx'
@@ -86,7 +86,7 @@ function Standing(props: Props): VNode {
   return (
     <OfficeCard>
       <StepMeter steps={listStageMarks(client)} />
-      <h2 class="standing">{formatStanding(bahasa, client)}</h2>
+      <h2 class="standing">{formatClientStanding(bahasa, client)}</h2>
       {client.isRefused && <p>{formatRefusal(bahasa, client)}</p>}
       <p>
         <b>{formatNextStep(bahasa, client)}</b>{' '}

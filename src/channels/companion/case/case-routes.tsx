@@ -114,7 +114,9 @@ async function sendCase(
     body: (
       <ClientCasePage
         {...followed}
-        {...{ context, answer, colleagues }}
+        context={context}
+        answer={answer}
+        colleagues={colleagues}
         desa={deps.wilayah.nama(client.kode_desa)}
       />
     ),
@@ -182,7 +184,7 @@ function addCorrection(app: FastifyInstance, deps: PendampingDeps, bahasa: Bahas
     return sendPlainPage(
       request,
       reply,
-      <CorrectPage context={pageContext(request)} {...{ tiket, nama, isian }} />,
+      <CorrectPage context={pageContext(request)} tiket={tiket} nama={nama} isian={isian} />,
     )
   })
   typed.post(path, { schema: { params: Tiket, body: Correction } }, async (request, reply) => {
@@ -191,7 +193,12 @@ function addCorrection(app: FastifyInstance, deps: PendampingDeps, bahasa: Bahas
     const context = pageContext(request)
     const refuse = async (galat: 'kolom' | 'peka') => {
       const nama = await nameOf(request, tiket)
-      return sendPlainPage(request, reply, <CorrectPage {...{ context, tiket, nama, isian, galat }} />, 422)
+      return sendPlainPage(
+        request,
+        reply,
+        <CorrectPage context={context} tiket={tiket} nama={nama} isian={isian} galat={galat} />,
+        422,
+      )
     }
     const { id = '', salah = '', benar = '', bukti = '' } = isian
     const kolom = KOLOM_PERUBAHAN.find((one) => one === isian.kolom)

@@ -6,7 +6,7 @@ import type { Access } from '../../../administration/akses/ticket/access.ts'
 import { holderActor } from '../../../administration/akses/ticket/holder.ts'
 import type { ClientCase, TypedClient } from '../../../fieldwork/pendamping/client/client-store.ts'
 import { findContestable } from '../../../fieldwork/pendamping/client/contest-client.ts'
-import { recordReading } from '../../../fieldwork/pendamping/client/coordinate.ts'
+import { recordCoordinatorReading } from '../../../fieldwork/pendamping/client/coordinate.ts'
 import {
   type CaseAid,
   type ConsentOfCase,
@@ -20,7 +20,7 @@ import { dropPromises } from '../../citizen/case/read/drop-promises.ts'
 import { readOwnCase } from '../../citizen/case/read/read-case.ts'
 import { summarise } from '../../citizen/case/summary.ts'
 import type { ListedClient } from '../list/filters.ts'
-import { hidesSecretsOf, isListedCase, readStandings } from '../list/standing.ts'
+import { hidesSecretsOf, isListedCase, readClientStandings } from '../list/standing.ts'
 import { getPerkara } from '../../../core/perkara/perkara-store.ts'
 
 export interface FollowDeps extends ActDeps {
@@ -40,8 +40,12 @@ export interface FollowedCase {
 
 /** This one case, whatever else its ticket opens. */
 const CONSENTED: Partial<Access> = {
-  ...{ reach: 'case', isOwn: false, isPrivate: false, mayRate: false },
-  ...{ isCard: false, hidesReason: false },
+  reach: 'case',
+  isOwn: false,
+  isPrivate: false,
+  mayRate: false,
+  isCard: false,
+  hidesReason: false,
 }
 
 /** Reads a client's case. It marks no notice as delivered, so it starts no time to appeal. Problem perkara.tidak_ada. */
@@ -52,11 +56,11 @@ export async function followCase(
 ): Promise<FollowedCase> {
   const named = await getClient(deps, pendamping, typed)
   const own = await readConsented(deps, named)
-  const bantuan = await noteAid(deps, named, own)
+  const bantuan = await noteClientAid(deps, named, own)
   return runAct(deps, holderActor(named), async (act) => {
-    const [client] = await readStandings(act, [{ ...named, bantuan }])
+    const [client] = await readClientStandings(act, [{ ...named, bantuan }])
     if (!client) throw new Problem('perkara.tidak_ada')
-    await recordReading(act, pendamping, [client])
+    await recordCoordinatorReading(act, pendamping, [client])
     const consents = (await listConsentsOfCase(act, client)).filter(
       ({ asal_id }) => asal_id === pendamping.lembaga_id,
     )
@@ -92,7 +96,13 @@ function closeToUnheard({ hasNews, keperluan }: ClientCase, own: OwnCase): OwnCa
   const isAsked = own.status === 'perlu_dilengkapi' && keperluan.includes('melengkapi')
   return {
     ...own,
-    ...{ part: {}, reason: null, criterion: null, reply: null, bantuan: null, usulan: null, forms: [] },
+    part: {},
+    reason: null,
+    criterion: null,
+    reply: null,
+    bantuan: null,
+    usulan: null,
+    forms: [],
     words: isAsked ? own.words : null,
     steps: own.steps.filter(
       ({ jenis, tindakan }) => (jenis === related?.jenis || jenis === own.jenis) && !TELLING.test(tindakan),
@@ -102,7 +112,11 @@ function closeToUnheard({ hasNews, keperluan }: ClientCase, own: OwnCase): OwnCa
 }
 
 /** Stores for the list what the page says about the aid, if that has changed. */
-export async function noteAid(deps: ActDeps, client: ClientCase, own: OwnCase): Promise<CaseAid | null> {
+export async function noteClientAid(
+  deps: ActDeps,
+  client: ClientCase,
+  own: OwnCase,
+): Promise<CaseAid | null> {
   if (!client.isHeard || !isListedCase(client)) return null
   const aid = summariseAid(own)
   const flatten = (one: CaseAid | null): string => [one?.keadaan, one?.program, one?.dibayar].join()

@@ -5,7 +5,7 @@ import { listActivePendamping } from '../../../fieldwork/pendamping/client/give-
 import { findPendampingRegencies } from '../../../fieldwork/pendamping/pendamping-jobs.ts'
 import { runPendamping } from '../../../fieldwork/pendamping/run-pendamping.ts'
 import { isListedCase } from '../list/standing.ts'
-import { type FollowDeps, noteAid, readConsented } from './follow-case.ts'
+import { type FollowDeps, noteClientAid, readConsented } from './follow-case.ts'
 
 /** A list can't read each client's aid as her page does, so this reads those pages at night. */
 export async function noteAllAid(deps: FollowDeps, sistem: Actor): Promise<void> {
@@ -17,7 +17,7 @@ export async function noteAllAid(deps: FollowDeps, sistem: Actor): Promise<void>
         (one) => one.isHeard && isListedCase(one) && !done.has(one.perkara_id),
       )) {
         done.add(client.perkara_id)
-        await noteAid(deps, client, await readConsented(deps, client))
+        await noteClientAid(deps, client, await readConsented(deps, client))
       }
     }
   }

@@ -56,7 +56,11 @@ export function addUsulanRoutes(
     send: () => Promise.reject(new Error('a companion’s form is sent with its consent')),
   })
   const formDeps: FormDeps = {
-    ...{ form, sharedCounts, dasar: PATH, wordsIn: sayUsul, tempat: new PlaceChooser(wilayah) },
+    form,
+    sharedCounts,
+    dasar: PATH,
+    wordsIn: sayUsul,
+    tempat: new PlaceChooser(wilayah),
     sayWilayah: ({ kode }) => wilayah.path(kode).toReversed().join(', '),
     now: () => new Date(),
   }
@@ -113,7 +117,7 @@ async function start(door: Door, request: FastifyRequest, reply: FastifyReply): 
     return sendPlainPage(
       request,
       reply,
-      <NewConsentPage context={pageContext(request)} {...{ typed, faults, limits }} />,
+      <NewConsentPage context={pageContext(request)} typed={typed} faults={faults} limits={limits} />,
       422,
     )
   }
@@ -157,7 +161,11 @@ async function send(door: Door, request: FastifyRequest, reply: FastifyReply): P
     terms: { ...persetujuan, isShared: persetujuan.isShared && usul.jalur !== 'khusus' },
   }
   const logged = { receipt: await promiseTicket(door, receipt.tiket), alamat: door.asal.origin }
-  return sendPlainPage(request, reply, <ClientReceiptPage {...{ context, pendamping, slip, logged }} />)
+  return sendPlainPage(
+    request,
+    reply,
+    <ClientReceiptPage context={context} pendamping={pendamping} slip={slip} logged={logged} />,
+  )
 }
 
 function sendKnown(request: FastifyRequest, reply: FastifyReply): FastifyReply {

@@ -3,7 +3,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
 import { type ClientCase, listClientCases } from '../../../fieldwork/pendamping/client/client-store.ts'
 import type { Pendamping } from '../../../fieldwork/pendamping/pendamping.ts'
-import { type ClientStanding, isListedCase, readStandings } from './standing.ts'
+import { type ClientStanding, isListedCase, readClientStandings } from './standing.ts'
 
 export type ListedClient = ClientCase & ClientStanding
 
@@ -48,7 +48,7 @@ export function listDaysToListing(list: readonly ListedClient[]): number[] {
 /** All that she may read: our turn, then what is late at an office, then the rest; in each the earliest day first. */
 export async function readClientList(act: Act, pendamping: Pendamping): Promise<ListedClient[]> {
   const today = dateOf(act.now)
-  const list = await readStandings(act, await listClientCases(act, pendamping))
+  const list = await readClientStandings(act, await listClientCases(act, pendamping))
   const keyed = list.map((one) => {
     const isFirst = [CLIENT_FILTERS.kami(one), CLIENT_FILTERS.terlambat(one, today), one.turn !== null, true]
     return { one, key: `${isFirst.indexOf(true)} ${one.turn?.until ?? 'z'}` }

@@ -22,7 +22,7 @@ import {
   formatDueTag,
   formatNextStep,
   formatRefusal,
-  formatStanding,
+  formatClientStanding,
   listStageMarks,
 } from './standing-words.ts'
 
@@ -217,7 +217,7 @@ function ClientRow({
       </td>
       <td>
         <StepMeter steps={listStageMarks(one)} />
-        {formatStanding(bahasa, one)}
+        {formatClientStanding(bahasa, one)}
       </td>
       <td>
         {one.turn?.task ? <b>{next}</b> : next}

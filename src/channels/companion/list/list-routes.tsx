@@ -14,7 +14,7 @@ import {
   nameClients,
   type TypedClient,
 } from '../../../fieldwork/pendamping/client/client-store.ts'
-import { nameColleagues, recordReading } from '../../../fieldwork/pendamping/client/coordinate.ts'
+import { nameColleagues, recordCoordinatorReading } from '../../../fieldwork/pendamping/client/coordinate.ts'
 import type { Pendamping } from '../../../fieldwork/pendamping/pendamping.ts'
 import { runPendamping } from '../../../fieldwork/pendamping/run-pendamping.ts'
 import { readFormCookie } from '../../citizen/form/cookie.ts'
@@ -29,7 +29,7 @@ import {
   readClientList,
 } from './filters.ts'
 import { ClientListPage, CLIENTS_A_PAGE, type ListChoice } from './list-page.tsx'
-import { formatNextStep, formatRefusal, formatStanding } from './standing-words.ts'
+import { formatNextStep, formatRefusal, formatClientStanding } from './standing-words.ts'
 
 const Query = Type.Object({
   saring: Type.Optional(Type.Enum(Object.keys(CLIENT_FILTERS) as ClientFilter[])),
@@ -83,7 +83,7 @@ async function sendList(
     const found =
       cari === '' ? keepClients(all, choice.saring, today) : search(deps, await nameClients(act, all), cari)
     const rows = await nameClients(act, found.slice(choice.dari, choice.dari + CLIENTS_A_PAGE))
-    await recordReading(act, pendamping, rows)
+    await recordCoordinatorReading(act, pendamping, rows)
     const colleagues = pendamping.koordinator
       ? await nameColleagues(act, pendamping)
       : new Map<string, string>()
@@ -93,7 +93,16 @@ async function sendList(
     return { today, all, rows, colleagues, closed, found: found.length }
   })
   const hasDraft = readFormCookie(request, 'dampingan') !== null
-  const body = <ClientListPage {...read} {...{ bahasa, choice, cari, hasDraft }} wilayah={deps.wilayah} />
+  const body = (
+    <ClientListPage
+      {...read}
+      bahasa={bahasa}
+      choice={choice}
+      cari={cari}
+      hasDraft={hasDraft}
+      wilayah={deps.wilayah}
+    />
+  )
   return sendPendampingPage(request, reply, {
     title: wordsIn(bahasa).pendamping.kasus.judul,
     body,
@@ -129,7 +138,7 @@ async function readTable(
     dateOf(act.now),
   )
   const list = await nameClients(act, chosen)
-  await recordReading(act, pendamping, list)
+  await recordCoordinatorReading(act, pendamping, list)
   const colleagues = await nameColleagues(act, pendamping)
   const columns: [string, number, (one: (typeof list)[number]) => string][] = [
     [kolom.warga, 28, ({ nama }) => nama],
@@ -137,7 +146,7 @@ async function readTable(
     [kolom.desa, 20, ({ kode_desa }) => wilayah.nama(kode_desa)],
     [kata.terima.pendamping, 20, ({ pemegang_id }) => colleagues.get(pemegang_id) ?? ''],
     [kasus.perkara.keberatanDikirim, 12, ({ created_at }) => dateOf(created_at)],
-    [kolom.tahap, 34, (one) => formatStanding(bahasa, one)],
+    [kolom.tahap, 34, (one) => formatClientStanding(bahasa, one)],
     [kolom.berikutnya, 40, (one) => formatNextStep(bahasa, one)],
     [kolom.batas, 12, ({ turn }) => turn?.until ?? ''],
     [kasus.alasan, 50, (one) => formatRefusal(bahasa, one)],

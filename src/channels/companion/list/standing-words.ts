@@ -24,7 +24,7 @@ export function listStageMarks({
 }
 
 /** Where the case is, in a few words. */
-export function formatStanding(bahasa: Bahasa, one: ListedClient): string {
+export function formatClientStanding(bahasa: Bahasa, one: ListedClient): string {
   const { tahap } = wordsIn(bahasa).pendamping
   const latest = one.appeals.at(-1)
   if (latest && (latest.tenggat !== null || (one.isRefused && latest.atas_urutan === one.urutan)))

@@ -67,7 +67,7 @@ export function hidesSecretsOf({ jalur, isHeard, isOwn }: ClientCase): boolean {
 }
 
 /** Adds to each case where it stands, in a few queries for any number. */
-export function readStandings<T extends ClientCase>(
+export function readClientStandings<T extends ClientCase>(
   act: Act,
   cases: readonly T[],
 ): Promise<(T & ClientStanding)[]> {

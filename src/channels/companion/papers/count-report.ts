@@ -72,7 +72,9 @@ async function countStages(
   const say = (key: Key): string => sayReport(bahasa, key)
   const days = { ...(await listDaysToSteps(act, list)), terdaftar: listDaysToListing(list) }
   const counts = {
-    ...{ dikirim: list.length, dikunjungi: days.dikunjungi.length, diputuskan: days.diputuskan.length },
+    dikirim: list.length,
+    dikunjungi: days.dikunjungi.length,
+    diputuskan: days.diputuskan.length,
     terdaftar: keepClients(list, 'terdaftar', '').length,
     menerima: keepClients(list, 'menerima', '').length,
   }

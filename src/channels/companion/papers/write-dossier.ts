@@ -19,7 +19,7 @@ import { listAllowed } from '../../citizen/case/sections/companion-section.tsx'
 import { sayAlasan } from '../../citizen/case/words/reason-words.ts'
 import type { FollowedCase } from '../case/follow-case.ts'
 import { countDays } from '../list/filters.ts'
-import { formatNextStep, formatRefusal, formatStanding } from '../list/standing-words.ts'
+import { formatNextStep, formatRefusal, formatClientStanding } from '../list/standing-words.ts'
 import type { PendampingDeps } from '../request-session.ts'
 import type { PendampingPaper, PaperTable } from './send-paper.ts'
 
@@ -73,7 +73,7 @@ export async function writeDossier(
       [kata.warga.kolom.warga, client.nama],
       [kata.warga.kolom.desa, deps.wilayah.path(client.kode_desa).toReversed().join(', ')],
       [kasus.tiket, client.tiket],
-      [kasus.status, formatStanding(bahasa, client)],
+      [kasus.status, formatClientStanding(bahasa, client)],
       [kata.terima.pendamping, `${consents.at(-1)?.nama ?? pendamping.nama}, ${pendamping.lembaga}`],
       [say('dicetak'), formatTanggal(bahasa, today)],
     ],

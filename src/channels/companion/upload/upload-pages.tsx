@@ -60,7 +60,7 @@ export function formatFate(bahasa: OfficeBahasa, one: PlannedFamily): string {
   })
 }
 
-export interface UploadFormProps {
+export interface ClientUploadFormProps {
   context: PageContext
   desa: readonly { kode: string; nama: string }[]
   limits: Limits
@@ -69,7 +69,7 @@ export interface UploadFormProps {
   faults: Readonly<Partial<Record<'berkas' | 'keperluan' | 'cara', string>>>
 }
 
-export function UploadForm({ context, desa, limits, typed, faults }: UploadFormProps): VNode {
+export function ClientUploadForm({ context, desa, limits, typed, faults }: ClientUploadFormProps): VNode {
   const { bahasa } = context
   const { umum } = wordsIn(bahasa)
   const list = Object.entries(faults).map(([name, text]) => ({ text, href: `#${name}` }))

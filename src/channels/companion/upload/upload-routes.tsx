@@ -30,8 +30,8 @@ import {
   UPLOAD_EVIDENCE,
   UPLOAD_PATH,
   UploadDone,
-  UploadForm,
-  type UploadFormProps,
+  ClientUploadForm,
+  type ClientUploadFormProps,
   UploadSheet,
 } from './upload-pages.tsx'
 
@@ -54,8 +54,8 @@ export function addUploadRoutes(app: FastifyInstance, deps: PendampingDeps, aske
 
 async function sendForm(
   { deps, request, reply, bahasa }: Exchange,
-  typed: UploadFormProps['typed'],
-  faults: UploadFormProps['faults'],
+  typed: ClientUploadFormProps['typed'],
+  faults: ClientUploadFormProps['faults'],
 ): Promise<FastifyReply> {
   const pendamping = requirePendamping(request)
   const context = { ...pageContext(request), bahasa }
@@ -69,7 +69,7 @@ async function sendForm(
   const status = Object.keys(faults).length > 0 ? 422 : 200
   return sendPendampingPage(request, reply, {
     title: sayUpload(bahasa, 'judul'),
-    body: <UploadForm {...props} />,
+    body: <ClientUploadForm {...props} />,
     status,
     isOffice: true,
   })
@@ -167,7 +167,15 @@ async function judgeFile(exchange: Exchange, sent: SentList): Promise<FastifyRep
     unggahan_id: caseOf(pendamping, sidikOf(bytes)),
   })
   const slipBahasa = (['id', 'jv', 'su'] as const).find((one) => one === choices.bahasa) ?? 'id'
-  const body = <UploadDone {...done} {...{ bahasa, slipBahasa, pendamping }} origin={deps.asal.origin} />
+  const body = (
+    <UploadDone
+      {...done}
+      bahasa={bahasa}
+      slipBahasa={slipBahasa}
+      pendamping={pendamping}
+      origin={deps.asal.origin}
+    />
+  )
   return sendPendampingPage(request, reply, { title: sayUpload(bahasa, 'judul'), body, isOffice: true })
 }
 
@@ -194,7 +202,10 @@ function sendSheet(
     const notice = why || fault || form.faults.map(({ text }) => text).join(' ')
     const body = (
       <UploadSheet
-        {...{ bahasa, sheet, carried, notice }}
+        bahasa={bahasa}
+        sheet={sheet}
+        carried={carried}
+        notice={notice}
         name={form.name}
         planned={isRefused ? null : planned}
         isSigned={choices.isSigned}

@@ -16,7 +16,7 @@ const MOST_READ = 200
 const MOST_SHOWN = 4
 
 /** Logs that a coordinator has read these cases. Those that she accompanies herself need no entry. */
-export async function recordReading(
+export async function recordCoordinatorReading(
   act: Act,
   { nama }: Pendamping,
   cases: readonly ClientCase[],

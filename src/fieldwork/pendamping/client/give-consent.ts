@@ -75,8 +75,20 @@ export async function giveConsent(act: Act, perkara: PerkaraRow, said: OwnConsen
   const wasHeard = rows[0]?.isHeard === true && earlier[0]?.asal_id === pendamping.lembaga_id
   await insertPersetujuan(act, [
     {
-      ...{ ...NOT_FILED, saksi_enc: null, bukti_sidik: null, bukti_bi: null, bantuan: null, cara: 'tiket' },
-      ...{ perkara_id, individu_id, kode_desa, kode_kabkota, tiket, keperluan, sampai, bahasa },
+      ...NOT_FILED,
+      saksi_enc: null,
+      bukti_sidik: null,
+      bukti_bi: null,
+      bantuan: null,
+      cara: 'tiket',
+      perkara_id,
+      individu_id,
+      kode_desa,
+      kode_kabkota,
+      tiket,
+      keperluan,
+      sampai,
+      bahasa,
       urutan: earlier.length + 1,
       pendamping_id: pendamping.pendamping_id,
       lembaga_id: said.isShared ? pendamping.lembaga_id : null,
@@ -141,9 +153,25 @@ function continueConsent({ now }: Act, last: ConsentOfCase): StoredConsent {
     last
   const { tersegel, didengar, klien_enc, bantuan } = last
   return {
-    ...{ ...NOT_FILED, saksi_enc: null, bukti_sidik: null, bukti_bi: null },
-    ...{ perkara_id, individu_id, kode_desa, kode_kabkota, tiket, lembaga_id, keperluan, bahasa, cara },
-    ...{ tersegel, didengar, klien_enc, bantuan, urutan: last.urutan + 1, pendamping_id: last.pemegang_id },
+    ...NOT_FILED,
+    saksi_enc: null,
+    bukti_sidik: null,
+    bukti_bi: null,
+    perkara_id,
+    individu_id,
+    kode_desa,
+    kode_kabkota,
+    tiket,
+    lembaga_id,
+    keperluan,
+    bahasa,
+    cara,
+    tersegel,
+    didengar,
+    klien_enc,
+    bantuan,
+    urutan: last.urutan + 1,
+    pendamping_id: last.pemegang_id,
     sampai: findConsentEnd(keperluan, dateOf(now)),
   }
 }

@@ -38,8 +38,13 @@ export interface StoredConsent extends Omit<ConsentTerms, 'isShared'> {
 
 /** What only the consent with which a case was filed has. */
 export const NOT_FILED = {
-  ...{ nomor_hari: null, nomor_terbuka: null, unggahan_id: null },
-  ...{ klien_bi: null, klien_nik_bi: null, telepon_bi: null, alamat_bi: null },
+  nomor_hari: null,
+  nomor_terbuka: null,
+  unggahan_id: null,
+  klien_bi: null,
+  klien_nik_bi: null,
+  telepon_bi: null,
+  alamat_bi: null,
 } as const
 
 /** The aid that came of a listed case, as far as a list tells it. */

@@ -83,7 +83,11 @@ async function fillFamily(
     lahir: { tahun: '1980' },
     kelamin: { kelamin: 'P' },
     punya_nik: { punya_nik: 'belum' },
-    ...{ ibu: {}, kk: {}, keadaan: {}, cara: {}, kabar: {} },
+    ibu: {},
+    kk: {},
+    keadaan: {},
+    cara: {},
+    kabar: {},
     ...more,
   })
 }

@@ -65,15 +65,12 @@ export async function readOwnCase(
   rights: Partial<Access> = {},
 ): Promise<OwnCase> {
   const { perkara, of } = await getPerkara(act, acts, holder.akar_id)
-  const { jenis, periode, created_at, kode_kabkota } = perkara
   const isBrief = holder.pengusul === 'lain'
-  const audience = audienceOf(jenis, holder)
+  const audience = audienceOf(perkara.jenis, holder)
   const access = { ...(await readAccess(act, perkara, holder)), ...rights }
   const hasUsulan = audience.shows.includes('proposal')
   const part = (await of.kind.citizen?.read?.(act, perkara, holder, of.kind)) ?? {}
-  const child = audience.shows.includes('related')
-    ? await findChild(act, perkara, acts, holder, access)
-    : null
+  const child = await findChild(act, perkara, acts, holder, access)
   const rujukan = hasUsulan && !isBrief ? await readRujukan(act, perkara, acts) : null
   const family = child ? [perkara, child.perkara] : [perkara]
   const history = await findSteps(act, family)
@@ -87,9 +84,16 @@ export async function readOwnCase(
   const isPastContest = contestUntil !== null && contestUntil < dateOf(act.now)
   const options = listOptions(act, rujukan ? [...family, rujukan.perkara] : family, acts)
   const forms = formsOf(holder, audience, perkara, options, contestUntil !== null && !isPastContest)
+  const allowed = await dropRefusedForms(act, perkara, acts, forms)
+  const offered = [...allowed, ...contestForm(perkara.perkara_id, contestable)]
   const due = audience.hasDue && shown.hasDue ? findShownDue(act, perkara) : null
   const whole = nameListing({
-    ...{ jenis, audience, part, isBrief, periode, created_at },
+    jenis: perkara.jenis,
+    audience,
+    part,
+    isBrief,
+    periode: perkara.periode,
+    created_at: perkara.created_at,
     status: audience.status(shown.status, of.kind),
     ...readDue(act.now, due),
     missed: due ? await readMissedDate(act, perkara, (one) => audience.status(one, of.kind)) : null,
@@ -101,22 +105,29 @@ export async function readOwnCase(
     words: told && (await openWords(act, of.kind, perkara, told)),
     reply: await readReply(act, of.kind, perkara, audience, own),
     related: child && (await tellChild(act, child, history, contest, access)),
-    forms: [
-      ...(await dropRefusedForms(act, perkara, acts, forms)),
-      ...contestForm(perkara.perkara_id, contestable),
-    ].filter(({ tindakan }) => !(part.isForADay || holder.key) || tindakan !== 'changePin'),
+    forms: offered.filter(({ tindakan }) => !(part.isForADay || holder.key) || tindakan !== 'changePin'),
     contestUntil,
     isPastContest,
     isMinistrys: (await findRemedy(act, perkara))?.peran === 'luar',
     ...(await readAboutPerson(act, perkara, holder, audience, access)),
-    kantor: await findKantor(act, kode_kabkota),
-    kantorDesa: hasUsulan ? await findKantor(act, kode_kabkota, perkara.kode_desa) : null,
+    ...(await readOffices(act, perkara, hasUsulan)),
     usulan: hasUsulan ? await readUsulanPart(act, perkara, holder, rujukan?.part ?? null) : null,
     bantuan,
     saya,
     ...part.answer,
   })
   return closeReason(act, perkara, whole)
+}
+
+async function readOffices(
+  act: Act,
+  { kode_kabkota, kode_desa }: Perkara,
+  hasUsulan: boolean,
+): Promise<Pick<OwnCase, 'kantor' | 'kantorDesa'>> {
+  return {
+    kantor: await findKantor(act, kode_kabkota),
+    kantorDesa: hasUsulan ? await findKantor(act, kode_kabkota, kode_desa) : null,
+  }
 }
 
 function isReply({ tindakan }: Step): boolean {
@@ -224,11 +235,12 @@ interface Child {
  */
 async function findChild(
   act: Act,
-  { akar_id, kode_kabkota }: Perkara,
+  { jenis, akar_id, kode_kabkota }: Perkara,
   acts: readonly CaseAct[],
   holder: Holder,
   { hidesSecrets }: Access,
 ): Promise<Child | null> {
+  if (!audienceOf(jenis, holder).shows.includes('related')) return null
   const readable = listCitizenKinds(({ audiences }) => relationOf(holder) in audiences)
   const { rows } = await sql<{ perkara_id: string }>`
     select perkara_id from perkara p
