@@ -105,9 +105,10 @@ test('the master key is replaced while others work; then older copies of the key
         if (key) sealed.set(subject_id, ks.encryptField(key, cellOf(subject_id), `isi ${subject_id}`))
       }
     })
-  const readAll = (ks: Keystore) =>
+  // a write that runs meanwhile adds its names before it commits
+  const readAll = (ks: Keystore, written = [...sealed]) =>
     runTx(testDb.db, operator, async (tx) => {
-      for (const [id, text] of sealed)
+      for (const [id, text] of written)
         assert.equal(
           ks.decryptField(await getSubjectKey({ tx, keystore: ks }, id), cellOf(id), text),
           `isi ${id}`,
