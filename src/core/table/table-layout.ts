@@ -10,8 +10,14 @@ import {
 } from '../../platform/lib/formats/table/table-head.ts'
 import type { TableSheet } from '../../platform/lib/formats/table/table-sheet.ts'
 import { isSixteenDigits } from '../../platform/lib/fields/nik.ts'
-import { openTableFile, type TableFile } from '../../platform/lib/formats/table/table-file.ts'
+import {
+  openTableFile,
+  readWorkbookBytes,
+  sourceOf,
+  type TableFile,
+} from '../../platform/lib/formats/table/table-file.ts'
 import { readCell } from '../penduduk/cells/cell.ts'
+import { keepWorkbook } from './keep-workbook.ts'
 
 /** Where things stand in a file. Its columns are those of all its lists together: `kolom.0` is the first. */
 export interface Layout<C extends string = string, S = LaidSheet<C>> {
@@ -63,7 +69,10 @@ export async function laySheets<C extends string>(
   door: Laying<C>,
 ): Promise<Pick<Layout<C>, 'format' | 'sheets'>> {
   const countKnown = (cells: readonly string[]): number => cells.filter((cell) => door.nameOf(cell)).length
-  const { format, sheets } = await openTableFile(source, countKnown, door.isTablesOnly)
+  const bytes = await readWorkbookBytes(source)
+  const { format, sheets } = bytes
+    ? await keepWorkbook(bytes, () => openTableFile(sourceOf(bytes), countKnown))
+    : await openTableFile(source, countKnown, door.isTablesOnly)
   const lay = (some: readonly TableSheet[]): Promise<LaidSheet<C>[]> =>
     Array.fromAsync(some, async (sheet) => {
       const sample = await readFirstRecords(sheet, SAMPLE, door.isBlank)

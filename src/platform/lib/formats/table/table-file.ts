@@ -71,6 +71,12 @@ export async function openTableFile(
   return { format: 'csv', sheets: [{ nama: '', isHidden: false, hiddenColumns: [], read }] }
 }
 
+/** The bytes of a file that begins as a workbook does, else null. Throws LimitProblem. */
+export async function readWorkbookBytes(source: FileSource): Promise<Buffer | null> {
+  const start = await readStart(source)
+  return start.startsWith(ZIP) || start.startsWith(COMPOUND) ? readWhole(source) : null
+}
+
 const PIECE_BYTES = 256 * 1024
 
 /** Bytes in memory as a source. Its pieces are small, so that a limit stops the reading early. */

@@ -1,0 +1,134 @@
+// A workbook is opened again for its sheet, its review and its storing, and parsing it costs more than any of them.
+import { createSecretKey, hash, type KeyObject } from 'node:crypto'
+import { zstdCompressSync, zstdDecompressSync } from 'node:zlib'
+import { seal, unseal } from '../../platform/keys/cipher.ts'
+import type { FileRecord } from '../../platform/lib/formats/csv/csv-file.ts'
+import type { TableFile } from '../../platform/lib/formats/table/table-file.ts'
+import type { TableSheet } from '../../platform/lib/formats/table/table-sheet.ts'
+import { pace } from '../../platform/lib/memory/pace.ts'
+import { sumBy } from '../../platform/lib/sum.ts'
+
+/** Long enough for a person to look at a sheet and answer it. */
+const KEPT_MS = 10 * 60_000
+const MOST_WORKBOOKS = 4
+const BATCH = 250
+/** Many cells of a workbook can share one long text, and a kept row has a copy in each. */
+const MOST_CHARACTERS = 5_000
+/** For one workbook, compressed. Later rows are parsed again in each pass. */
+const MOST_BYTES = 16 * 2 ** 20
+
+/** The first records of a sheet, in sealed batches. */
+interface KeptSheet {
+  batches: Buffer[]
+  count: number
+  isWhole: boolean
+}
+
+interface Outline {
+  format: TableFile['format']
+  sheets: Omit<TableSheet, 'read'>[]
+}
+
+interface Kept {
+  outline: Buffer
+  sheets: KeptSheet[]
+  size: number
+  expiry: NodeJS.Timeout
+}
+
+const workbooks = new Map<string, Kept>()
+
+/**
+ * What `parse` makes of these bytes, from the records that earlier readers have parsed. They are encrypted with a key that
+ * only the bytes give, so once a file is erased no process can read its rows.
+ */
+export async function keepWorkbook(bytes: Buffer, parse: () => Promise<TableFile>): Promise<TableFile> {
+  const secret = hash('sha512', bytes, 'buffer')
+  const key = createSecretKey(secret.subarray(0, 32))
+  const name = secret.subarray(32).toString('base64')
+  let parsing: Promise<TableFile> | undefined
+  const open = (): Promise<TableFile> => (parsing ??= parse())
+  const kept = workbooks.get(name) ?? beginKeeping(name, key, await open())
+  kept.expiry.refresh()
+  const { format, sheets }: Outline = JSON.parse(unpack(key, kept.outline))
+  const readSheet = async (n: number) => (await open()).sheets[n]?.read() ?? []
+  return {
+    format,
+    sheets: sheets.map((sheet, n) => ({ ...sheet, read: () => readKept(kept, n, key, () => readSheet(n)) })),
+  }
+}
+
+function beginKeeping(name: string, key: KeyObject, file: TableFile): Kept {
+  const expiry = setTimeout(() => forget(name), KEPT_MS).unref()
+  const kept: Kept = { outline: pack(key, file), sheets: [], size: 0, expiry }
+  forget(name)
+  workbooks.set(name, kept)
+  const [oldest = ''] = workbooks.keys()
+  if (workbooks.size > MOST_WORKBOOKS) forget(oldest)
+  return kept
+}
+
+function forget(name: string): void {
+  clearTimeout(workbooks.get(name)?.expiry)
+  workbooks.delete(name)
+}
+
+async function* readKept(
+  kept: Kept,
+  n: number,
+  key: KeyObject,
+  parse: () => Promise<AsyncIterable<FileRecord[]> | []>,
+): AsyncGenerator<FileRecord[]> {
+  const sheet = (kept.sheets[n] ??= { batches: [], count: 0, isWhole: false })
+  let given = 0
+  for (const sealed of sheet.batches) {
+    await pace()
+    const batch: FileRecord[] = JSON.parse(unpack(key, sealed))
+    given += batch.length
+    yield batch
+  }
+  if (sheet.isWhole) return
+  // a parser cannot begin in the middle of a sheet
+  let parsed = 0
+  for await (const whole of gatherRecords(await parse())) {
+    const batch = whole.slice(Math.max(0, given - parsed))
+    parsed += whole.length
+    if (batch.length === 0) continue
+    if (sheet.count === given && kept.size < MOST_BYTES && batch.every(isUsual)) {
+      const sealed = pack(key, batch)
+      sheet.batches.push(sealed)
+      sheet.count += batch.length
+      kept.size += sealed.length
+    }
+    given += batch.length
+    yield batch
+  }
+  sheet.isWhole = sheet.count === given
+}
+
+function isUsual({ cells }: FileRecord): boolean {
+  return sumBy(cells, (cell) => cell.length + 1) <= MOST_CHARACTERS
+}
+
+/** A parser gives a few dozen records at a time, and each sealed batch has a cost. Those before a fault still come. */
+async function* gatherRecords(batches: AsyncIterable<FileRecord[]> | []): AsyncGenerator<FileRecord[]> {
+  let gathered: FileRecord[] = []
+  try {
+    for await (const batch of batches) {
+      gathered = gathered.concat(batch)
+      if (gathered.length >= BATCH) yield gathered.splice(0)
+    }
+  } catch (error) {
+    yield gathered
+    throw error
+  }
+  yield gathered
+}
+
+function pack(key: KeyObject, value: unknown): Buffer {
+  return seal(key, '', zstdCompressSync(JSON.stringify(value)), Buffer.alloc(0))
+}
+
+function unpack(key: KeyObject, sealed: Buffer): string {
+  return zstdDecompressSync(unseal(key, '', sealed)).toString()
+}
