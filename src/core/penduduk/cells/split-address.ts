@@ -27,8 +27,7 @@ const RW = /\brw[ .:]*(\d+)/i
 export function splitAddress(alamat: string | null): Parts {
   const text = (alamat ?? '').replace(/\s+/g, ' ')
   const [, rt = RT.exec(text)?.[1] ?? '', rw = RW.exec(text)?.[1] ?? ''] = BOTH.exec(text) ?? []
-  const at = text.search(DUSUN)
-  const [said = '', dusun = ''] = HAMLET.exec(text.slice(Math.max(at, 0))) ?? []
+  const { at, said, dusun } = findHamlet(text)
   const jalan = withoutNeighbourhood(at < 0 ? text : text.slice(0, at) + text.slice(at).replace(said, ''))
   return {
     jalan,
@@ -38,6 +37,17 @@ export function splitAddress(alamat: string | null): Parts {
     rw,
     rt,
   }
+}
+
+/** The `dusun` of `splitAddress`, for each row of a file. */
+export function readHamlet(alamat: string): string {
+  return findHamlet(alamat.replace(/\s+/g, ' ')).dusun.trim()
+}
+
+function findHamlet(text: string): { at: number; said: string; dusun: string } {
+  const at = text.search(DUSUN)
+  const [said = '', dusun = ''] = HAMLET.exec(text.slice(Math.max(at, 0))) ?? []
+  return { at, said, dusun }
 }
 
 function withoutNeighbourhood(text: string): string {

@@ -5,7 +5,7 @@ import {
 } from '../../../../platform/lib/formats/table/cell-values.ts'
 import { headingKey } from '../../../../platform/lib/formats/table/table-head.ts'
 import { readOptionalCell } from '../../../../core/penduduk/cells/cell.ts'
-import { splitAddress } from '../../../../core/penduduk/cells/split-address.ts'
+import { readHamlet } from '../../../../core/penduduk/cells/split-address.ts'
 import {
   hubunganReader,
   KEPALA_KELUARGA,
@@ -337,13 +337,19 @@ const HAS_KIND = new RegExp(`^(?:${HAMLETS.join('|')}|dsn|kp|kmp|lingk|dk|br)\\b
 function hamletStep(row: Cells, heading: string): Step {
   const kind = HAMLETS.find((one) => headingKey(heading).includes(one.toLowerCase())) ?? 'Dusun'
   const words = (text: string) => ` ${text.toLowerCase().replace(/[^\p{L}\p{N}]+/gu, ' ')} `
+  const join = (alamat: string, dusun: string): string | null => {
+    const whole = HAS_KIND.test(dusun) ? dusun : `${kind} ${dusun}`
+    // a street may bear the hamlet's name, and does not name the hamlet by that
+    if (words(readHamlet(alamat)).includes(words(readHamlet(whole)))) return null
+    return words(alamat) === words(dusun) ? whole : `${alamat} ${whole}`.trim()
+  }
+  // a family's rows follow each other
+  let last: { alamat: string; dusun: string; joined: string | null } | undefined
   return (cells) => {
     const [alamat, dusun] = [row.get(cells, 'alamat'), row.get(cells, 'dusun')]
     if (dusun === '') return
-    const whole = HAS_KIND.test(dusun) ? dusun : `${kind} ${dusun}`
-    // a street may bear the hamlet's name, and does not name the hamlet by that
-    if (words(splitAddress(alamat).dusun).includes(words(splitAddress(whole).dusun))) return
-    row.set(cells, 'alamat', words(alamat) === words(dusun) ? whole : `${alamat} ${whole}`.trim())
+    if (last?.alamat !== alamat || last.dusun !== dusun) last = { alamat, dusun, joined: join(alamat, dusun) }
+    if (last.joined !== null) row.set(cells, 'alamat', last.joined)
   }
 }
 
