@@ -1,6 +1,21 @@
-// @ts-check
-// Before `npm pack`. npm bundles what it finds in node_modules, and would silently pack a program without its libraries.
-import { install } from './setup.mjs'
+// Before `npm pack`.
+import { globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { stripTypeScriptTypes } from 'node:module'
+import { basename, join } from 'node:path'
+import { install, root } from './setup.mjs'
 
-// `npm pack` prints its own result on standard output
+// npm bundles what it finds in node_modules, and would silently pack a program without its libraries.
+// `npm pack` prints its own result on standard output.
 install(process.stderr)
+
+// Compiling 3,000 modules would take most of the first start.
+const { compileModule, nameCompiled, SHIPPED } = await import('./compile.mjs')
+rmSync(SHIPPED, { recursive: true, force: true })
+mkdirSync(SHIPPED)
+for (const path of globSync('src/**/*.{ts,tsx}', { cwd: root })) {
+  if (/\.test\.|-for-test\.|\.d\.ts$/.test(path)) continue
+  const [name, text] = [basename(path), readFileSync(join(root, path), 'utf8')]
+  // types become spaces, so a stack trace has the lines of the source
+  const code = name.endsWith('.ts') ? stripTypeScriptTypes(text) : compileModule(name, text)
+  writeFileSync(join(SHIPPED, nameCompiled(name, text)), code)
+}

@@ -1,20 +1,18 @@
 // Loads .tsx files: esbuild converts JSX to function calls, so no build step is needed. (Node itself removes the
-// types from .ts files, but not below node_modules, where npm installs the program.) Each call of esbuild starts a process, so the result is cached under the hash of the file
-// (so that a new version finds what did not change), beside the code that Node keeps: a service can't write to the
-// program's own folder.
-import { createHash } from 'node:crypto'
+// types from .ts files, but not below node_modules, so the npm package brings all modules compiled.) Other results are
+// cached under the hash of the file, beside the code that Node keeps: a service can't write to the program's own folder.
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
 import { flushCompileCache, registerHooks } from 'node:module'
 import { basename, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { transformSync, version } from 'esbuild'
+import { compileModule, ESBUILD_VERSION, nameCompiled, SHIPPED } from './compile.mjs'
 
 /** A source map is twice as large as its code and stays in memory, so there is one only with --enable-source-maps. */
 const sourcemap = process.sourceMapsEnabled && 'inline'
 
 const cache = join(
   process.env.NODE_COMPILE_CACHE ?? join(import.meta.dirname, '..', 'node_modules', '.cache', 'node'),
-  `tsx-${version}-${sourcemap || 'plain'}`,
+  `tsx-${ESBUILD_VERSION}-${sourcemap || 'plain'}`,
 )
 
 const SOURCE = new URL('../src/', import.meta.url).href
@@ -41,10 +39,7 @@ registerHooks({
     const isOurs = url.endsWith('.tsx') || (isPackage && url.startsWith(SOURCE) && url.endsWith('.ts'))
     if (!isOurs) return nextLoad(url, context)
     const path = fileURLToPath(url)
-    const name = basename(path)
-    const text = readFileSync(path, 'utf8')
-    const kept = join(cache, `${createHash('sha256').update(name).update(text).digest('hex')}.js`)
-    return { format: 'module', source: read(kept) ?? keep(kept, transform(name, text)), shortCircuit: true }
+    return { format: 'module', source: findCode(basename(path), readFileSync(path, 'utf8')), shortCircuit: true }
   },
 })
 
@@ -56,10 +51,10 @@ function resolvePackage(specifier, context, nextResolve) {
   return { ...packages.get(key), shortCircuit: true }
 }
 
-function transform(sourcefile, text) {
-  const loader = sourcefile.endsWith('.tsx') ? 'tsx' : 'ts'
-  const options = { loader, format: 'esm', target: 'node26', sourcemap, sourcefile }
-  return transformSync(text, { ...options, jsx: 'automatic', jsxImportSource: 'preact' }).code
+function findCode(name, text) {
+  const file = nameCompiled(name, text)
+  const shipped = isPackage && !sourcemap ? read(join(SHIPPED, file)) : null
+  return shipped ?? read(join(cache, file)) ?? keep(join(cache, file), compileModule(name, text, sourcemap))
 }
 
 function read(path) {

@@ -1,3 +1,4 @@
+import { readFile } from 'node:fs/promises'
 import { sql } from 'kysely'
 import type pg from 'pg'
 import type { Act } from '../../platform/audit/act.ts'
@@ -9,8 +10,8 @@ export const NATION = '0000'
 const FIRST_YEAR = 2022
 /** A site that is not restarted for so many years still has its holidays. */
 const YEARS_AHEAD = 2
-/** By their rule, the days that the calendar library names wrongly. */
-const NAMES: Readonly<Record<string, string>> = { '27 Rajab': 'Isra Mikraj Nabi Muhammad' }
+/** A line for each computed day: its date, a tab and its name. */
+export const HOLIDAYS_FILE = new URL('../../../data/hari-libur.tsv', import.meta.url)
 
 /** One statement about a day. `waktu` is null for a computed or decreed one, which has always held. */
 export interface Holiday {
@@ -122,11 +123,10 @@ export async function loadHolidays(owner: pg.Client): Promise<void> {
     [FIRST_YEAR, YEARS_AHEAD],
   )
   if (rows.length === 0) return
-  // Imported here, because it is large and needed once a year.
-  const { default: Holidays } = await import('date-holidays')
-  const calendar = new Holidays('ID', { languages: ['id'], types: ['public'] })
-  const days = rows.flatMap(({ tahun }) => calendar.getHolidays(tahun))
-  const values = days.flatMap(({ date, rule, name }) => [date.slice(0, 10), NAMES[rule] ?? name])
+  const lines = (await readFile(HOLIDAYS_FILE, 'utf8')).split('\n')
+  const days = lines.filter((line) => rows.some(({ tahun }) => line.startsWith(`${tahun}-`)))
+  if (days.length === 0) return
+  const values = days.flatMap((line) => line.split('\t'))
   await owner.query(
     `insert into hari_libur (peristiwa_id, tanggal, kode_wilayah, libur, nama)
      values ${days.map((_, n) => `($1, $${2 * n + 3}, $2, true, $${2 * n + 4})`).join()} on conflict do nothing`,

@@ -24,7 +24,7 @@ const LIST_LOADED = `
   await import('./src/main/worker/worker.ts')`
 
 /** Each takes megabytes, and is loaded at its first use. */
-const LARGE = /\/node_modules\/(@myriaddreamin|@simplewebauthn|cephes|date-holidays|nodemailer|pkijs|sharp)\//
+const LARGE = /\/node_modules\/(@myriaddreamin|@simplewebauthn|cephes|nodemailer|pkijs|sharp)\//
 
 test('a worker loads no pages, no routes and no large package that it may never use', async () => {
   // In a process of its own: other test files have loaded everything into this one.
