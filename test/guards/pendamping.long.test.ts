@@ -244,6 +244,17 @@ test('a coordinator reads and hands over only consents in force that cover her o
   assert.deepEqual(await direct(testDb, lead, [read, hand]), [0, 0])
 })
 
+test('a consent is hidden once its client is sealed without having asked, even before the program ends it', async () => {
+  const { perkara_id } = await dampingi(regency, berkas, yusuf, dampinganOf('Bu Mawar', { jalur: 'khusus' }))
+  const read = some(() =>
+    direct(testDb, of(yusuf, perkara_id), [['select from persetujuan where perkara_id = $1', perkara_id]]),
+  )
+  await read()
+  await testDb.owner.query('update persetujuan set tersegel = false where perkara_id = $1', [perkara_id])
+  const clause = await policyPart(testDb, 'persetujuan', 'baca', '(tersegel IS NOT FALSE)')
+  await assertGuard(testDb, read, DENIED, clause)
+})
+
 test('a companion cannot write a consent as if the client had given it on her own page', async () => {
   const own = { cara: 'tiket', saksi_enc: null, nomor_hari: null, nomor_terbuka: null, didengar: true }
   await assert.rejects(attempt({ ...own, urutan: 2 }), DENIED)

@@ -284,6 +284,24 @@ test('somebody who has applied consents on her own page, by the companion’s co
   assert.equal((await reader.get(`/pendamping/kasus/${kasus.tiket}`)).statusCode, 404)
 })
 
+test('a secret case that its maker opens to a companion stays closed to the coordinator', async () => {
+  const { pendamping: lead, reader: boss } = await begin('Bu Pimpinan', 'Yayasan Tiga')
+  const { pendamping, reader } = await begin('Mbak Dekat', 'Yayasan Tiga')
+  const head = await signIn(regency, app, 'hendra')
+  await head.send('/petugas/lembaga/appointCoordinator', { pendamping_id: lead.pendamping_id })
+  const kode = findPendampingCode(regency.setara.keystore, pendamping.pendamping_id)
+  for (const [jalur, status] of [
+    ['langsung', 200],
+    ['khusus', 404],
+  ] as const) {
+    const kasus = await createCase(regency, `Wati ${jalur}`, 'diajukan', jalur)
+    const own = await openCase(app, kasus)
+    await own.reader.post('/kasus/persetujuan', { sesi: own.sesi, nama: 'Wati', keperluan: 'semua', kode })
+    const path = `/pendamping/kasus/${kasus.tiket}`
+    assert.deepEqual([(await reader.get(path)).statusCode, (await boss.get(path)).statusCode], [200, status])
+  }
+})
+
 test('the list is searched by name and ticket, and the report has its totals without names', async () => {
   const { reader } = await begin('Bu Hitung')
   const names = [...'ABCDEFGHIJKL'].map((letter) => `Sari ${letter}ani`)

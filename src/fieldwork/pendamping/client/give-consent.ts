@@ -73,6 +73,7 @@ export async function giveConsent(act: Act, perkara: PerkaraRow, said: OwnConsen
   // a companion who filed the case could withdraw with its PIN, and then give herself this consent
   const wasHeld = earlier.some((one) => one.cara !== 'tiket' && (one.tiket ?? tiket) === tiket)
   const wasHeard = rows[0]?.isHeard === true && earlier[0]?.asal_id === pendamping.lembaga_id
+  const isSealed = rows[0]?.isSealed ?? false
   await insertPersetujuan(act, [
     {
       ...NOT_FILED,
@@ -91,8 +92,9 @@ export async function giveConsent(act: Act, perkara: PerkaraRow, said: OwnConsen
       bahasa,
       urutan: earlier.length + 1,
       pendamping_id: pendamping.pendamping_id,
-      lembaga_id: said.isShared ? pendamping.lembaga_id : null,
-      tersegel: rows[0]?.isSealed ?? false,
+      // a secret case opens to one companion, never to the coordinator
+      lembaga_id: said.isShared && !isSealed ? pendamping.lembaga_id : null,
+      tersegel: isSealed,
       didengar: !wasHeld || wasHeard || rows[0]?.isFromOfficer === true,
       klien_enc: sealTypedClient(act, await getSubjectKey(act, individu_id), perkara_id, {
         nama: said.nama,
