@@ -39,6 +39,7 @@ import { readText } from './support/files/pdf-text.ts'
 import { joinSite } from './support/operation/installed-site.ts'
 import { freshHome } from './support/operation/launch.ts'
 import { openOffice, wordsOf } from './support/pages/small-office.ts'
+import { IS_FULL } from './support/pairwise.ts'
 import { writeSparseSet } from './support/records/linkage-sets.ts'
 import { DESA, type OfficerName, runWithout } from './support/regency.ts'
 
@@ -83,7 +84,6 @@ after(async () => {
   execFileSync('chmod', ['-R', 'u+w', place])
   await remove(data)
   await remove(register)
-  await remove(join(user, 'desa'))
   await remove(place)
 })
 
@@ -150,8 +150,10 @@ test('from a read-only folder the demo starts, and Ctrl+C during its months leav
   const demo = start(['setara', 'mulai'], { detached: true, env: { ...ENV, SETARA_LOG: undefined } })
   const address = await demo.until(/http:\/\/127\.0\.0\.1:\d+/)
   assert.match(await (await fetch(`${address}/cek`)).text(), /<form/)
-  await demo.until(/(^ {2}\d{4}-\d\d-\d\d .*\n){3}/m)
-  assert.match(demo.screen(), /Tur sudah dibuka: http\S+\/coba\n[^]* \(3\/\d+\)\n/)
+  // in the second scene all villages send their files, which takes long
+  const scenes = IS_FULL ? 3 : 2
+  await demo.until(RegExp(String.raw`(^ {2}\d{4}-\d\d-\d\d .*\n){${scenes}}`, 'm'))
+  assert.match(demo.screen(), RegExp(String.raw`Tur sudah dibuka: http\S+/coba\n[^]* \(${scenes}/\d+\)\n`))
   assert.ok(existsSync(join(data, 'pg', 'data', 'postmaster.pid')))
   // A terminal signals the whole process group.
   process.kill(-Number(demo.child.pid), 'SIGINT')
@@ -261,7 +263,8 @@ async function installService() {
 }
 
 const DAY = '2026-11-10'
-const NAMES = 1_000
+/** The most that one upload adds, or just enough for a PDF that is set in a process of its own. */
+const NAMES = IS_FULL ? 1_000 : 210
 const HEAD = [
   'nik',
   'no_kk',
@@ -318,7 +321,7 @@ test('an office works with the service, from an empty real register', async (t) 
   const site = await openSite()
   t.after(site.close)
   await t.test('a village sends an .xls and a photo, and the month is handed over', () => handOver(site))
-  await t.test('an .xlsx brings 1,000 names, whose programme is printed and paid', () => payProgram(site))
+  await t.test(`an .xlsx brings ${NAMES} names, whose programme is printed and paid`, () => payProgram(site))
   await t.test('the scripts are built, and the handbook is printed', async () => {
     for (const path of ['/petugas/lapangan/app.js', '/bukti', '/petugas/panduan/desa/cetak.pdf'])
       assertDone(await site.budi.browser.get(path))
@@ -394,8 +397,8 @@ async function failPrinting({ budi, select, untilLogged }: Site, path: string): 
 }
 
 test('a village is set up, and its service runs in little memory, without a spare process', async () => {
-  const folder = join(user, 'desa')
-  const env = { ...ENV, NODE_ENV: 'production', SETARA_DATA: folder, SETARA_PORT: String(await findPort(0)) }
+  // in the register that the interrupted `pasang` has left
+  const env = { ...ENV, NODE_ENV: 'production', SETARA_DATA: data, SETARA_PORT: String(await findPort(0)) }
   const pasang = start(['setara', 'pasang'], { env })
   pasang.child.stdin.write('ya\nDesa Pasiraman Kidul\nSri Lestari\nSugeng Riyadi\n')
   pasang.child.stdin.end((await pasang.until(/AGE-SECRET-KEY-1 .*\n/)).split(' ').at(-1))
@@ -407,7 +410,7 @@ test('a village is set up, and its service runs in little memory, without a spar
     headers: { authorization: `Bearer ${token?.[0]}`, 'setara-peran': 'operator_desa' },
   })
   assert.match(readText(Buffer.from(await guide.arrayBuffer())).join(' '), /Register untuk satu desa/)
-  assert.match(readFileSync(join(folder, 'pg', 'data', 'postmaster.opts'), 'utf8'), /shared_buffers=16MB/)
+  assert.match(readFileSync(join(data, 'pg', 'data', 'postmaster.opts'), 'utf8'), /shared_buffers=16MB/)
   const listed = execFileSync('ps', ['-eo', 'pid=,ppid=,args='], { encoding: 'utf8' }).split('\n')
   const programs = listed.filter(
     (line) => line.includes(installed) && line.trim().split(/ +/, 2).includes(String(server.child.pid)),
@@ -416,7 +419,7 @@ test('a village is set up, and its service runs in little memory, without a spar
   assert.match(programs.join(), /cli\.ts server/)
   server.child.kill()
   await finish(server)
-  assert.ok(!existsSync(join(folder, 'pg', 'data', 'postmaster.pid')))
+  assert.ok(!existsSync(join(data, 'pg', 'data', 'postmaster.pid')))
 })
 
 test('the threads of the linkage engine run', async () => {
