@@ -8,7 +8,7 @@ import { commit } from '../../src/platform/audit/entry.ts'
 import { withClient } from '../../src/platform/db/prepare-database.ts'
 import { assertLedger, assertRepeatable } from './assert-ledger.ts'
 import { finishAlone } from './finish-alone.ts'
-import type { Kept } from './kept-file.ts'
+import { isPlayedOn, type Kept } from './kept-file.ts'
 import { findOpenCases, finishCases, formatCoverage } from './finish-cases.ts'
 import { type App, withTodaysSite } from './open-site.ts'
 import type { Site } from './site.ts'
@@ -61,8 +61,9 @@ export function assertCarriesOn(
         t.diagnostic(`${count} lists computed again`)
         if (!/^0\.[19]\./.test(release.name)) assert.ok(count > 0)
       })
+    assert.ok(cases.length > (hasOwnLists ? 20 : 5))
+    if (hasOwnLists && !isPlayedOn(release)) return
     await t.test('its open cases end', async () => {
-      assert.ok(cases.length > (hasOwnLists ? 20 : 5))
       if (!hasOwnLists) return assert.deepEqual(await finishAlone(site, cases), [])
       // a converted register is a real one, where the month's letters and decision need passkeys
       await site.owner.query(`update installation set jenis = 'latihan'`)

@@ -5,6 +5,7 @@ import pg from 'pg'
 import { createJobs } from '../../src/main/assembly/job-list.ts'
 import type { Setara } from '../../src/main/assembly/setara.ts'
 import type { createSetaraApp } from '../../src/main/server/public-app.ts'
+import { root } from '../support/cluster.ts'
 import { runCommandIn } from '../support/command.ts'
 import { type OldRegister, start } from './old-register.ts'
 import { FIRST_DAY, lookUp, type Site, turnTo } from './site.ts'
@@ -25,7 +26,9 @@ export async function withReleasedSite<T>(
   use: (site: Site) => Promise<T>,
 ): Promise<T> {
   const script = join(import.meta.dirname, 'release-child.ts')
-  const { child, ended, waitFor } = start(folder, ['--import', './bin/tsx-hook.mjs', script], env, 'ipc')
+  // Node keeps compiled code by its path, and no other process has that of an unpacked release
+  const settings = { ...env, ...(folder !== root && { NODE_DISABLE_COMPILE_CACHE: '1' }) }
+  const { child, ended, waitFor } = start(folder, ['--import', './bin/tsx-hook.mjs', script], settings, 'ipc')
   let hasWorker = false
   const owner = new pg.Client(env.DATABASE_URL)
   try {

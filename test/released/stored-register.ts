@@ -3,14 +3,16 @@ import { globSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node
 import { dirname, join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { brotliCompressSync, brotliDecompressSync } from 'node:zlib'
+import type pg from 'pg'
+import { readWilayahRows, sidikWilayah } from '../../src/core/wilayah/wilayah-source.ts'
 import { loadWilayahTable } from '../../src/core/wilayah/wilayah-store.ts'
 import { startTool } from '../../src/platform/cadangan/pg-tool.ts'
 import { prepareEmpty, withClient } from '../../src/platform/db/prepare-database.ts'
 import { nameRoles, rolePrefix } from '../../src/platform/db/schema/roles.ts'
 import { root } from '../support/cluster.ts'
-import { fileOf, type Kept } from './kept-file.ts'
+import { fileOf, isPlayedOn, type Kept } from './kept-file.ts'
 import type { OldRegister } from './old-register.ts'
-import { FIRST_DAY, setTime } from './site.ts'
+import { FIRST_DAY, KABKOTA, setTime } from './site.ts'
 
 interface Stored extends Omit<OldRegister, 'env'> {
   /** The database as pg_dump writes it, without the regions. */
@@ -65,8 +67,22 @@ export async function restoreRegister(kept: Kept, env: OldRegister['env']): Prom
   // the converter of format 1 reads neither the old regions nor the old clock
   if (kept.format === 2)
     await withClient(urls.setara_migrasi, async (owner) => {
-      await loadWilayahTable(owner)
+      await (isPlayedOn(kept) ? loadWilayahTable(owner) : loadOwnProvince(owner))
       await setTime(owner, FIRST_DAY, '10:00')
     })
   return { env, tokens, screen }
+}
+
+let ownProvince: string | undefined
+
+/** All regencies, but only the districts and villages of the registers' province: the others take seconds to load. */
+async function loadOwnProvince(owner: pg.Client): Promise<void> {
+  ownProvince ??= JSON.stringify(
+    readWilayahRows().filter(({ kode, tingkat }) => tingkat <= 2 || kode.startsWith(KABKOTA.slice(0, 2))),
+  )
+  await owner.query('insert into wilayah select * from json_populate_recordset(null::wilayah, $1)', [
+    ownProvince,
+  ])
+  await owner.query('insert into wilayah_edisi (sidik) values ($1)', [sidikWilayah()])
+  await owner.query('analyze wilayah')
 }
