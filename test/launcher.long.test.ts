@@ -42,10 +42,18 @@ function newHome(user?: User): string {
 /** For tests that need some register, not a new one: making it takes longer than what they do with it. */
 const usual = newHome()
 
-const write = (launched: Launched) =>
-  withClient(launched.adminUrl, (client) => client.query('create table if not exists tanda as select 1 as n'))
+/** Each mark is another one, so that no test finds that of an earlier test. */
+let mark = 0
+function write(launched: Launched) {
+  mark += 1
+  const query = `create table if not exists tanda (n int); insert into tanda values (${mark})`
+  return withClient(launched.adminUrl, (client) => client.query(query))
+}
 const read = (launched: Launched) =>
-  withClient(launched.adminUrl, async (client) => (await client.query('select n from tanda')).rowCount)
+  withClient(
+    launched.adminUrl,
+    async (client) => (await client.query('select from tanda where n = $1', [mark])).rowCount,
+  )
 const isAlive = (pid: number) => spawnSync('kill', ['-0', String(pid)]).status === 0
 
 test('two starts at once: one makes the server, the second joins, the last to leave stops it', async () => {
@@ -72,12 +80,11 @@ test('a full restart keeps the data', async () => {
 })
 
 test('kill -9 of the program: the next start finds the server running and uses it', async () => {
-  const home = newHome()
-  const killed = await launch(home)
+  const killed = await launch(usual)
   await write(killed)
   await killed.kill()
   assert.ok(isAlive(killed.pid), 'the server is left behind')
-  const next = await launch(home)
+  const next = await launch(usual)
   assert.deepEqual([next.how, next.pid], ['bergabung', killed.pid])
   assert.equal(await read(next), 1)
   await next.end()
@@ -85,9 +92,8 @@ test('kill -9 of the program: the next start finds the server running and uses i
 })
 
 test('kill -9 of the server while two programs use it: it comes back on the same port, once, and ends with the last', async () => {
-  const home = newHome()
-  const first = await launch(home)
-  const second = await launch(home)
+  const first = await launch(usual)
+  const second = await launch(usual)
   await write(first)
   process.kill(first.pid, 'SIGKILL')
   for (let tries = 300; (await read(second).catch(() => null)) !== 1; tries--) {
@@ -115,14 +121,13 @@ async function untilHeld({ adminUrl }: Launched, count: number): Promise<void> {
 }
 
 test('kill -9 of the server and the program: the next start recovers what was committed', async () => {
-  const home = newHome()
-  const launched = await launch(home)
+  const launched = await launch(usual)
   await write(launched)
   // the program first, otherwise it would start the server again
   await launched.kill()
   process.kill(launched.pid, 'SIGKILL')
   while (isAlive(launched.pid)) await sleep(10)
-  const next = await launch(home)
+  const next = await launch(usual)
   assert.equal(next.how, 'mulai')
   assert.equal(await read(next), 1)
   await next.end()
@@ -155,13 +160,15 @@ test('the wished port is taken: another is found', async () => {
   await free.end()
 })
 
-test('a data folder of another major version is refused and left alone', async () => {
-  const home = newHome()
-  const before = await launch(home)
+test('a data folder of another major version is refused and left alone', async (t) => {
+  const before = await launch(usual)
   await before.end()
-  writeFileSync(join(before.dataDir, 'PG_VERSION'), '17\n')
+  const path = join(before.dataDir, 'PG_VERSION')
+  const version = readFileSync(path)
+  t.after(() => writeFileSync(path, version))
+  writeFileSync(path, '17\n')
   const files = readdirSync(before.dataDir).sort()
-  const refused = await launch(home)
+  const refused = await launch(usual)
   assert.match(refused.salah ?? '', /PostgreSQL 17/)
   assert.match(refused.salah ?? '', /Data tidak diubah/)
   await refused.end()
@@ -199,15 +206,14 @@ test('a lock left by a start that was killed is passed at once, one that is held
 })
 
 test('a password file that is lost is replaced at the next start, and never under a running server', async () => {
-  const home = newHome()
-  const before = await launch(home)
-  rmSync(join(home, 'kunci', 'pg-inti'))
-  const refused = await launch(home)
+  const before = await launch(usual)
+  rmSync(join(usual, 'kunci', 'pg-inti'))
+  const refused = await launch(usual)
   assert.match(refused.salah ?? '', /menolak sandi/)
   await refused.end()
   assert.equal(await withClient(before.adminUrl, async () => 'serves'), 'serves')
   await before.end()
-  const again = await launch(home)
+  const again = await launch(usual)
   assert.deepEqual([again.how, again.dataDir], ['mulai', before.dataDir])
   await again.end()
 })

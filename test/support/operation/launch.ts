@@ -32,7 +32,7 @@ export async function launch(home: string, port = 0, user?: User): Promise<Launc
   const child = spawn(process.execPath, [script, home, String(port)], {
     cwd: '/',
     stdio: ['pipe', 'pipe', 'inherit'],
-    env: { PATH: process.env['PATH'] },
+    env: { PATH: process.env['PATH'], NODE_COMPILE_CACHE: process.env['NODE_COMPILE_CACHE'] },
     ...user,
   })
   running.add(child)
