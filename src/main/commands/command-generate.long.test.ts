@@ -7,6 +7,7 @@ import { createInterface } from 'node:readline'
 import { after, test } from 'node:test'
 import { remove, root } from '../../../test/support/cluster.ts'
 import { runCommand } from '../../../test/support/command.ts'
+import { copyMigratedServer } from '../../../test/support/operation/migrated-home.ts'
 
 const home = mkdtempSync(join(tmpdir(), 'setara-uji-'))
 after(() => remove(home))
@@ -31,6 +32,7 @@ test('a folder of files, the same bytes for the same seed, and no database', asy
 })
 
 test('once into the register; a second population for the same regency is refused', async () => {
+  await copyMigratedServer(home)
   const first = await generate('--keluarga', '20')
   assert.equal(first.code, 0, first.stderr)
   const second = await generate('--keluarga', '20', '--seed', '8')

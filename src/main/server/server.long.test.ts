@@ -14,6 +14,7 @@ import { withClient } from '../../platform/db/prepare-database.ts'
 import { VERSI } from '../../platform/lib/installation/version.ts'
 import { remove, root } from '../../../test/support/cluster.ts'
 import { runCommand, runCommandIn } from '../../../test/support/command.ts'
+import { copyMigratedServer } from '../../../test/support/operation/migrated-home.ts'
 import { STYLE } from '../../platform/web/css/stylesheet.ts'
 import { OFFLINE } from '../../platform/web/client/offline.ts'
 import { readConfig } from '../settings/config.ts'
@@ -79,6 +80,7 @@ before(async () => {
   await new Promise<void>((resolve) => collector.listen(0, '127.0.0.1', resolve))
   const place = collector.address()
   const port = typeof place === 'object' && place ? place.port : 0
+  await copyMigratedServer(home)
   door = start('0', { SETARA_OTLP: `http://127.0.0.1:${port}` })
   address = await listenTo(door).says(/http:\/\/127\.0\.0\.1:\d+/)
 })
@@ -147,6 +149,7 @@ test('a register of real people refuses generated people and the demo’s month'
 })
 
 test('a practice register has the parties of the real one, unless it is told others', async () => {
+  await copyMigratedServer(join(home, 'latihan'))
   const real = await openSetara(readConfig({ SETARA_DATA: home }))
   await withClient(real.urls.setara_migrasi, (owner) => recordPihakLuar(owner, PIHAK))
   try {
@@ -279,19 +282,6 @@ test('a start that fails after the port is open says why, and exits', async (t) 
   assert.equal(await exited, 1)
 })
 
-test('after kill -9 of the launcher, the server process stops by itself and frees its port', async () => {
-  const other = start('0')
-  const { says, exited } = listenTo(other)
-  const place = await says(/http:\/\/127\.0\.0\.1:\d+/)
-  assert.equal((await fetch(`${place}/sehat`)).status, 200)
-  other.kill('SIGKILL')
-  await exited
-  const isUp = () => fetch(`${place}/sehat`).then(Boolean, () => false)
-  for (let i = 0; i < 2_400 && (await isUp()); i++) await new Promise((resolve) => setTimeout(resolve, 50))
-  assert.equal(await isUp(), false)
-  assert.equal((await fetch(`${address}/sehat`)).status, 200, 'the database stays for those who still use it')
-})
-
 test('a server records its release, and none opens a register that a newer one has served for an hour', async (t) => {
   const setara = await openSetara(readConfig({ SETARA_DATA: home, SETARA_LOG: 'silent' }))
   const ask = (query: string) => withClient(setara.urls.setara_migrasi, (owner) => owner.query(query))
@@ -310,7 +300,7 @@ test('a server records its release, and none opens a register that a newer one h
   }
 })
 
-test('a clock that is earlier than what the register has recorded is told at the start', async () => {
+test('a start tells of a clock earlier than the register’s records; after kill -9 of the launcher, the server stops and frees its port', async () => {
   const setara = await openSetara(readConfig({ SETARA_DATA: home, SETARA_LOG: 'silent' }))
   await withClient(setara.urls.setara_migrasi, (owner) =>
     owner.query(`update migrasi set diterapkan_at = now() + interval '1 hour'`),
@@ -318,9 +308,15 @@ test('a clock that is earlier than what the register has recorded is told at the
   await setara.close()
   const other = start('0')
   const { says, exited } = listenTo(other)
+  const place = await says(/http:\/\/127\.0\.0\.1:\d+/)
   await says(/Jam mesin ini lebih awal/)
-  other.kill()
+  assert.equal((await fetch(`${place}/sehat`)).status, 200)
+  other.kill('SIGKILL')
   await exited
+  const isUp = () => fetch(`${place}/sehat`).then(Boolean, () => false)
+  for (let i = 0; i < 2_400 && (await isUp()); i++) await new Promise((resolve) => setTimeout(resolve, 50))
+  assert.equal(await isUp(), false)
+  assert.equal((await fetch(`${address}/sehat`)).status, 200, 'the database stays for those who still use it')
 })
 
 test('when asked to stop, it closes everything and exits', async () => {

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after, test } from 'node:test'
 import { runCommand } from '../../../../test/support/command.ts'
+import { copyMigratedServer } from '../../../../test/support/operation/migrated-home.ts'
 import { withClient } from '../../../platform/db/prepare-database.ts'
 import { addPetugas } from '../../../core/petugas/petugas-command.ts'
 import { openSetara } from '../../assembly/setara.ts'
@@ -11,6 +12,7 @@ import { readConfig } from '../../settings/config.ts'
 
 const home = mkdtempSync(join(tmpdir(), 'setara-uji-'))
 after(() => rmSync(home, { recursive: true }))
+await copyMigratedServer(home)
 const ask = (keadaan: string) =>
   runCommand(home, 'daftar', '--kabkota', '3201', '--keadaan', keadaan, '--dasar', 'Perbup 12/2026')
 

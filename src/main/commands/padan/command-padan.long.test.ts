@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { after, test } from 'node:test'
 import { remove } from '../../../../test/support/cluster.ts'
 import { runCommand } from '../../../../test/support/command.ts'
+import { copyMigratedServer } from '../../../../test/support/operation/migrated-home.ts'
 import { periodeOf } from '../../../core/periode/periode.ts'
 import { generatePopulation } from '../../../demo/simulasi/population/generate-populasi.ts'
 import { spawnDukcapil } from '../../../demo/simulasi/dukcapil/spawn-dukcapil.ts'
@@ -13,6 +14,7 @@ import { writePopulation } from '../../../demo/simulasi/population/write-populat
 // Tests the commands themselves: with a regency of Papua, its fake registry, and no worker.
 const OPTIONS = { kode_kabkota: '9501', keluarga: 40, seed: 7 }
 const home = mkdtempSync(join(tmpdir(), 'setara-padan-'))
+await copyMigratedServer(home)
 await writePopulation(OPTIONS, join(home, 'berkas'))
 const dukcapil = await spawnDukcapil(join(home, 'berkas', 'dukcapil.jsonl'))
 after(async () => {
