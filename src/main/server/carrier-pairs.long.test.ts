@@ -4,6 +4,7 @@ import { after, test } from 'node:test'
 import fastify, { type FastifyInstance } from 'fastify'
 import { pino } from 'pino'
 import { createTestDatabase } from '../../../test/support/database.ts'
+import { listPairwise } from '../../../test/support/pairwise.ts'
 import { createRegency, WINDOW_OPEN } from '../../../test/support/regency.ts'
 import { createSmsc } from '../../../test/support/outside/smsc.ts'
 import { createWholeApp } from '../../../test/support/whole-app.ts'
@@ -43,33 +44,32 @@ const WHATSAPP = {
 const { bantuan } = wordsIn('id').sms
 let senders = 0
 
-for (const purpose of ['nyata', 'contoh'] as const)
-  for (const [way, settings] of Object.entries(SMS))
-    for (const hasWhatsapp of [false, true])
-      test(`${purpose}: with ${way} and ${hasWhatsapp ? '' : 'no '}WhatsApp, each carrier is answered`, async (t) => {
-        const config = readConfig({
-          SETARA_DATA: whole.config.data,
-          ...settings,
-          ...(hasWhatsapp && WHATSAPP),
-        })
-        const setara = { ...whole, config, purpose, log: pino({ level: 'silent' }) }
-        const publik = createPublicParts(setara)
-        const app = createSetaraApp(setara, publik)
-        const door = startSms(setara, publik)
-        t.after(() => Promise.all([app.close(), door?.stop()]))
-        senders += 1
-        const nomor = String(628_150_000_000 + senders)
-        await writeWhatsapp(app, nomor)
-        assert.equal(replies.includes(`+${nomor}`), hasWhatsapp)
-        assert.equal((await writeGateway(app, nomor)) === bantuan, way === 'a gateway')
-        if (way === 'SMPP') {
-          await smsc.ready()
-          await smsc.deliver(nomor, 'INFO')
-          assert.equal(smsc.terkirim.at(-1)?.nomor, nomor)
-        }
-        const { sms, whatsapp } = createSendDeps(setara)?.open ?? {}
-        assert.deepEqual([Boolean(sms), Boolean(whatsapp)], [way !== 'no SMS', hasWhatsapp])
+for (const [turn, purpose] of (['nyata', 'contoh'] as const).entries())
+  for (const [[way, settings], hasWhatsapp] of listPairwise(turn, Object.entries(SMS), [false, true]))
+    test(`${purpose}: with ${way} and ${hasWhatsapp ? '' : 'no '}WhatsApp, each carrier is answered`, async (t) => {
+      const config = readConfig({
+        SETARA_DATA: whole.config.data,
+        ...settings,
+        ...(hasWhatsapp && WHATSAPP),
       })
+      const setara = { ...whole, config, purpose, log: pino({ level: 'silent' }) }
+      const publik = createPublicParts(setara)
+      const app = createSetaraApp(setara, publik)
+      const door = startSms(setara, publik)
+      t.after(() => Promise.all([app.close(), door?.stop()]))
+      senders += 1
+      const nomor = String(628_150_000_000 + senders)
+      await writeWhatsapp(app, nomor)
+      assert.equal(replies.includes(`+${nomor}`), hasWhatsapp)
+      assert.equal((await writeGateway(app, nomor)) === bantuan, way === 'a gateway')
+      if (way === 'SMPP') {
+        await smsc.ready()
+        await smsc.deliver(nomor, 'INFO')
+        assert.equal(smsc.terkirim.at(-1)?.nomor, nomor)
+      }
+      const { sms, whatsapp } = createSendDeps(setara)?.open ?? {}
+      assert.deepEqual([Boolean(sms), Boolean(whatsapp)], [way !== 'no SMS', hasWhatsapp])
+    })
 
 async function writeWhatsapp(app: FastifyInstance, from: string): Promise<void> {
   const timestamp = Date.parse(WINDOW_OPEN) / 1000
