@@ -8,6 +8,7 @@ import { after, test } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { root } from '../../../test/support/cluster.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
+import { IS_FULL } from '../../../test/support/pairwise.ts'
 import { openDatabase } from '../../platform/db/pool.ts'
 import { roleUrls, withClient } from '../../platform/db/prepare-database.ts'
 import { enqueueImpor } from '../../intake/impor/impor-jobs.ts'
@@ -23,7 +24,8 @@ import { createLog } from '../adapters/log.ts'
 import { startWorker, untilBack } from './worker.ts'
 import { Presence } from './worker-presence.ts'
 
-const FAMILIES = 3_000
+/** Of three people each: five batches, or two. */
+const FAMILIES = IS_FULL ? 3_000 : 700
 const home = mkdtempSync(join(tmpdir(), 'setara-uji-'))
 const testDb = await createTestDatabase()
 const lines: string[] = []
@@ -100,6 +102,10 @@ const family = (i: number) => {
 test('a worker is killed in the middle of an import: the next one continues, nothing is lost or done twice', async () => {
   const text = `nik,${HEADER}${Array.from({ length: FAMILIES }, (_, i) => family(i)).join('')}`
   const impor_id = await begin('besar.csv', text)
+  // the second batch cannot end before the kill
+  await testDb.owner.query(`select pg_advisory_lock(1);
+    create function uji() returns trigger language plpgsql as 'begin perform pg_advisory_xact_lock(1); return new; end';
+    create trigger uji before update of kursor on impor for each row when (old.kursor > 0) execute function uji()`)
   const script = join(root, 'test', 'support', 'operation', 'worker-child.ts')
   const child = spawn(
     process.execPath,
@@ -112,6 +118,7 @@ test('a worker is killed in the middle of an import: the next one continues, not
   const cut = await findState(impor_id)
   assert.equal(cut?.tahap, 'disimpan', 'killed in the middle')
   assert.equal(await countOf(`${jobs} and j.locked_by is not null`), 1)
+  await testDb.owner.query('select pg_advisory_unlock(1); drop function uji cascade')
 
   const worker = await startWorker(setara)
   try {
