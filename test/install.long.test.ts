@@ -30,6 +30,8 @@ import { formatPukul } from '../src/platform/lib/words/format.ts'
 import { VERSI } from '../src/platform/lib/installation/version.ts'
 import { planCadangan, readConfig } from '../src/main/settings/config.ts'
 import { createImporDeps } from '../src/main/assembly/impor-deps.ts'
+import { planLastMonths } from '../src/main/demo/demo.ts'
+import { dateOf } from '../src/core/periode/wib.ts'
 import { sistemOf } from '../src/main/assembly/job-list.ts'
 import { createSigner, WITNESS_KEY } from '../src/benefits/log/note.ts'
 import { runSequencer } from '../src/benefits/log/sequence.ts'
@@ -45,6 +47,7 @@ import { remove, root } from './support/cluster.ts'
 import { runCommand } from './support/command.ts'
 import { freshHome } from './support/operation/launch.ts'
 import { NO_RCLONE, serveSftp } from './support/operation/sftp.ts'
+import { IS_FULL } from './support/pairwise.ts'
 import { playMonth } from './support/aid/ministry.ts'
 import { act, actor, createRegency, DESA } from './support/regency.ts'
 import { dropDatabase, openServer, within } from './support/server.ts'
@@ -263,6 +266,13 @@ test('npm start answers with its first page before any of its months is played, 
   child.kill()
   await once(child, 'close')
 
+  // With the notes of a begun demo, the worker starts without waiting for 2,000 families to be stored.
+  if (!IS_FULL) {
+    const { kode_kabkota, periode, today } = planLastMonths({ data }, dateOf(new Date()))
+    const dir = join(data, 'contoh', `${kode_kabkota}-${periode}`)
+    mkdirSync(dir, { recursive: true })
+    writeFileSync(join(dir, 'bulan.json'), JSON.stringify({ today, done: 0 }))
+  }
   // Only a worker uses this table.
   await withClient(more.DATABASE_URL, (admin) =>
     admin.query('alter table graphile_worker._private_known_crontabs rename last_execution to hilang'),
@@ -377,9 +387,11 @@ async function outlive(place: {
 
   writeFileSync(join(second, 'kertas'), place.recoveryKey)
   const restore = () => runCommand(second, 'pulihkan', ...files, '--kunci', join(second, 'kertas'))
-  for (const file of files) {
+  for (const [n, file] of files.entries()) {
     const whole = readFileSync(file)
-    for (const size of [300, Math.floor(whole.length / 2), whole.length - 1]) {
+    const sizes = [300, Math.floor(whole.length / 2), whole.length - 1]
+    // the two registers share the cuts
+    for (const size of sizes.filter((_, at) => IS_FULL || (n + at) % 2 === (place.saksi ? 0 : 1))) {
       writeFileSync(file, whole.subarray(0, size))
       const { code, stderr } = await restore()
       assert.deepEqual([code, stderr.startsWith(`Berkas cadangan ${file} tidak utuh`)], [1, true], stderr)
