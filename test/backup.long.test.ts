@@ -11,7 +11,7 @@ import {
   statfsSync,
   writeFileSync,
 } from 'node:fs'
-import { basename, join } from 'node:path'
+import { basename, join, relative } from 'node:path'
 import { after, before, test, type TestContext } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { createCadangan, type Cadangan, nameCadangan } from '../src/platform/cadangan/create-cadangan.ts'
@@ -41,6 +41,7 @@ import { createCase } from './support/cases.ts'
 import { remove } from './support/cluster.ts'
 import { createTestDatabase, type TestDatabase } from './support/database.ts'
 import { freshHome } from './support/operation/launch.ts'
+import { IS_FULL } from './support/pairwise.ts'
 import { createRegency } from './support/regency.ts'
 import { dropDatabase, openServer } from './support/server.ts'
 
@@ -244,12 +245,24 @@ test('a full disk gives up its oldest backups, never a good or recent one or an 
   await assert.rejects(tryCadangan(backup, ownerUrl, server), /Ruang untuk mencoba pemulihan kurang \d+ MB/)
 })
 
-/** A register's home, with its own keys unless it is `old`, and what copies its newest backup to `to`. */
+/** Another home of the same register, with its first backup. */
+function copyOldHome(): string {
+  const home = freshHome()
+  homes.push(home)
+  for (const path of [within(old).keyDir, backup.data.path, backup.kunci.path])
+    cpSync(path, join(home, relative(old, path)), { recursive: true })
+  return home
+}
+
+/**
+ * A register's home, with new keys unless it has some, and what makes a backup and copies it to `to`. Without
+ * `needsNew` it copies the newest one that is there.
+ */
 function openCopier(home: string, recoveryKey = paper) {
   openKeystore(within(home).keyDir)
   writeRecipient(home, recoveryKey.publik)
   const ownerUrl = testDb.url('setara_migrasi')
-  return async (to: { data: string; kunci: string }) => {
+  return async (to: { data: string; kunci: string }, { needsNew = true } = {}) => {
     const config = readConfig({
       SETARA_DATA: home,
       DATABASE_URL: ownerUrl,
@@ -259,7 +272,8 @@ function openCopier(home: string, recoveryKey = paper) {
     // under a stopped clock, a success and a failure would be equally new
     await testDb.setJam(null)
     const jobs = createBackupJobs({ config, urls: roleUrls(testDb.url), log: createLog('silent') })
-    await jobs[CADANGAN_JOB].run({}, '')
+    if (needsNew || IS_FULL) await jobs[CADANGAN_JOB].run({}, '')
+    else await testDb.owner.query(`delete from cadangan where jenis = 'disalin'`)
     await jobs[COPY_JOB].run({}, '')
     return judgeCopy(await readRecords(testDb.owner, config))
   }
@@ -296,7 +310,7 @@ test('copies delete only this register’s old keys, and each paper finds its ow
   assert.ok(await openPair(await fetchWith(paper), identity), 'although the neighbour’s is newer')
   assert.ok(existsSync(join(neighbour, 'cadangan', basename((await fetchWith(otherPaper))[0]))))
 
-  await copy(to)
+  await copy(to, { needsNew: false })
   assert.deepEqual(listLeft(), ['recentKeys', 'oldData', 'notOurs'])
 })
 
@@ -317,10 +331,10 @@ async function interruptCopy(dir: string, name: string): Promise<string> {
 test('what a killed rclone has left is never restored, and the next copy deletes it', {
   skip: NO_RCLONE,
 }, async () => {
-  const [home, remote, fresh] = [freshHome(), freshHome(), freshHome()]
-  homes.push(home, remote, fresh)
+  const [home, remote, fresh] = [copyOldHome(), freshHome(), freshHome()]
+  homes.push(remote, fresh)
   const to = { data: `:local:${remote}/data`, kunci: `:local:${remote}/kunci` }
-  await openCopier(home)(to)
+  await openCopier(home)(to, { needsNew: false })
   const [own = ''] = readdirSync(join(remote, 'kunci'))
   const now = new Date().toISOString()
   const left: string[] = []
@@ -335,7 +349,7 @@ test('what a killed rclone has left is never restored, and the next copy deletes
   }
   for (const path of [...left, ...notOurs]) writeFileSync(path, '', { flag: 'a' })
   assert.ok(await openPair(await fetchCadangan(fresh, [to.kunci, to.data], identity, fresh), identity))
-  await openCopier(home)(to)
+  await openCopier(home)(to, { needsNew: false })
   assert.deepEqual([...left, ...notOurs].filter(existsSync), notOurs)
 })
 
@@ -357,16 +371,16 @@ test('keys may go only where rclone deletes them past the trash', { skip: NO_RCL
 test('the backup before an upgrade stays here and off the machine, while others of its day go', {
   skip: NO_RCLONE,
 }, async (t) => {
-  const [home, remote] = [freshHome(), freshHome()]
-  homes.push(home, remote)
-  const copy = () => openCopier(home)({ data: `:local:${remote}/data`, kunci: `:local:${remote}/kunci` })
-  await copy()
+  const [home, remote] = [copyOldHome(), freshHome()]
+  homes.push(remote)
+  const to = { data: `:local:${remote}/data`, kunci: `:local:${remote}/kunci` }
+  await openCopier(home)(to, { needsNew: false })
   const day = new Date(Date.now() - 60 * DAY_MS).toISOString().slice(0, 10)
   const names = ['01', '02', '04', '05'].map((hour) => nameCadangan(`${day}T${hour}:00:00.000Z`, 'data'))
   const places = [join(home, 'cadangan'), join(remote, 'data', readdirSync(join(remote, 'data')).join())]
   for (const dir of places) for (const name of names) writeFileSync(join(dir, name), '')
   await upgradeAt(t, `${day}T03:00:00Z`)
-  await copy()
+  await openCopier(home)(to)
   for (const dir of places)
     assert.deepEqual(
       names.map((name) => existsSync(join(dir, name))),
@@ -384,13 +398,14 @@ test('a copy that fails costs no backup, and the status says why', { skip: NO_RC
     [{ data: 'jauh:setara', kunci: 'jauh:setara/kunci' }, /dua tujuan yang berbeda/],
     [{ data: 'jauh:setara', kunci: '' }, /dua tujuan yang berbeda/],
   ] as const
-  for (const [to, why] of failing) {
+  for (const [n, [to, why]] of failing.entries()) {
+    const needsNew = IS_FULL || n === 0
     const count = readdirSync(folders.data).length
-    const [[grade, said] = []] = await openCopier(old)(to)
+    const [[grade, said] = []] = await openCopier(old)(to, { needsNew })
     assert.equal(grade, 'bad')
     assert.match(String(said), why)
     assert.doesNotMatch(String(said), /rahasia/)
-    assert.equal(readdirSync(folders.data).length, count + 1)
+    assert.equal(readdirSync(folders.data).length, count + Number(needsNew))
   }
   assert.ok(!existsSync(unplugged))
 })
