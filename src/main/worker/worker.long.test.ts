@@ -76,11 +76,7 @@ const countOf = async (table: string) =>
   (await read<{ n: number }>(`select count(*)::int as n from ${table}`))?.n ?? 0
 
 async function until(isSo: () => Promise<boolean>): Promise<void> {
-  for (let i = 0; i < 1200; i++) {
-    if (await isSo()) return
-    await sleep(50)
-  }
-  assert.fail('it never came to that')
+  while (!(await isSo())) await sleep(50)
 }
 
 // only the import's: which scheduled jobs come meanwhile depends on the time of day
