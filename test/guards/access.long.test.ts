@@ -20,6 +20,7 @@ import { APP_PATH, SHELL } from '../../src/channels/lapangan/app/bundle.ts'
 import { WORKED } from '../support/measures/board.ts'
 import { createCase, sendOffice } from '../support/cases.ts'
 import { createTestDatabase, type TestDatabase } from '../support/database.ts'
+import { IS_FULL } from '../support/pairwise.ts'
 import { createPasangan } from '../support/records/pasangan.ts'
 import {
   act,
@@ -499,6 +500,10 @@ async function tellAbout(
   }
 }
 
+function fillPath(path: string, subject: Subject): string {
+  return path.replaceAll(/:(\w+)/g, (_, name: string) => params[subject][name] ?? uuidFrom(name))
+}
+
 let asked = 0
 /**
  * Sends a request as an officer ('' is anonymous). Each request comes from another network, so that no rate limit
@@ -510,7 +515,7 @@ async function ask(route: string, who: string, subject: Subject): Promise<LightM
   asked += 1
   const answer = await app.inject({
     method: method as 'GET' | 'POST',
-    url: path.replaceAll(/:(\w+)/g, (_, name: string) => params[subject][name] ?? uuidFrom(name)),
+    url: fillPath(path, subject),
     headers: {
       accept: 'text/html',
       origin: 'http://localhost:80',
@@ -535,10 +540,24 @@ test('every route is listed: its roles are written down here or follow from the 
   assert.deepEqual(gone, [], 'no such route')
 })
 
+const ACT_NAMES = new Set(ACTS.map(({ tindakan }) => tindakan))
+const TURNS = 6
+
+/** One check refuses the other roles at the doors of all acts, so they take turns there. Any other route is tried by all. */
+function listTrying(route: string, at: number): readonly Role[] {
+  if (IS_FULL || route in ROUTES || !ACT_NAMES.has(route.split('/').at(-1) ?? '')) return ANYBODY
+  const { open = [] } = rolesOf(route) ?? {}
+  return ANYBODY.filter((role, n) => role === PUBLIC || open.includes(role) || (at + n) % TURNS === 0)
+}
+
 test('each route is open only to its roles and in their region, and shows sealed people only to officers who work with them', async () => {
   const found: string[] = []
-  for (const route of routes.filter((one) => !LANGUAGE.test(one) && !CITIZENS.test(one))) {
-    const seen = await Promise.all(ANYBODY.map(async (role) => ({ role, ...(await tryAs(route, role)) })))
+  const guarded = routes.filter((one) => !LANGUAGE.test(one) && !CITIZENS.test(one))
+  // forms first: once an officer has opened the home page, each form makes the next page read all their work again
+  const isPage = (route: string) => Number(route.startsWith('GET'))
+  for (const [at, route] of guarded.toSorted((a, b) => isPage(a) - isPage(b)).entries()) {
+    const trying = listTrying(route, at)
+    const seen = await Promise.all(trying.map(async (role) => ({ role, ...(await tryAs(route, role)) })))
     for (const { role, silent } of seen)
       if (silent) found.push(`${route} shows a name to ${role}, and the person can't read that`)
     const { open = [], plain = [], sealed = [] } = rolesOf(route) ?? {}
@@ -561,8 +580,10 @@ async function tryAs(route: string, role: Role) {
   const one = await ask(route, `${role} inside`, 'plain')
   assert.ok(one.statusCode < 500, `${route} ${role}: ${one.statusCode}`)
   const hasSubject = /^GET .*:\w+_id/.test(route)
-  const other = hasSubject ? await ask(route, `${role} inside`, 'sealed') : one
-  const strangers = hasSubject && tokens.has(`${role} outside`) ? (['plain', 'sealed'] as const) : []
+  const hasTwo = hasSubject && fillPath(route, 'plain') !== fillPath(route, 'sealed')
+  const other = hasTwo ? await ask(route, `${role} inside`, 'sealed') : one
+  const subjects: Subject[] = hasTwo ? ['plain', 'sealed'] : ['plain']
+  const strangers = hasSubject && tokens.has(`${role} outside`) ? subjects : []
   const answers = await Promise.all(strangers.map((subject) => ask(route, `${role} outside`, subject)))
   return {
     open: isOpen(route, one.statusCode),
