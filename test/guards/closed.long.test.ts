@@ -7,7 +7,9 @@ import { createRegency } from '../support/regency.ts'
 import { DENIED } from './guard.ts'
 
 const testDb = await createTestDatabase()
-after(() => testDb.close())
+const client = new pg.Client({ connectionString: testDb.url('setara_publik') })
+after(() => client.end().then(() => testDb.close()))
+await client.connect()
 await createCase(await createRegency(testDb), 'Siti Aminah', 'diajukan')
 
 /** Tables without personal data. */
@@ -62,13 +64,7 @@ const FUNCTIONS = [
 ]
 
 async function asPublic(text: string): Promise<number> {
-  const client = new pg.Client({ connectionString: testDb.url('setara_publik') })
-  await client.connect()
-  try {
-    return (await client.query(text)).rowCount ?? 0
-  } finally {
-    await client.end()
-  }
+  return (await client.query(text)).rowCount ?? 0
 }
 
 test('the public role can read only the tables of regions and windows, and write none', async () => {

@@ -58,10 +58,12 @@ const NATIONAL: Readonly<Record<string, string>> = {
 }
 
 async function countRows(who: Actor): Promise<Map<string, number>> {
-  const counts = new Map<string, number>()
-  for (const { nama } of tables)
-    counts.set(nama, (await direct(testDb, who, [[`select from ${nama}`]]))[0] ?? 0)
-  return counts
+  const counts = await direct(
+    testDb,
+    who,
+    tables.map(({ nama }): Sql => [`select from ${nama}`]),
+  )
+  return new Map(tables.map(({ nama }, at) => [nama, counts[at] ?? 0]))
 }
 
 test('every table with a region has the protection', async () => {
