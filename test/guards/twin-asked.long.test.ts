@@ -75,7 +75,8 @@ for (const role of NEIGHBOURS)
       'keluarga_id',
       twins.hidden.map((one) => one.keluarga_id),
     )
-    await readAll(twins, role, paths, params)
+    // the database hides the same rows from the camat as from the village
+    await readAll(twins, role, paths, params, role === 'camat' ? 0 : undefined)
     assertSame()
   })
 

@@ -13,7 +13,15 @@ import { DOORS, sendAll } from '../support/twin/acts.ts'
 import { enterFamily, MOTHER, moveAway, NEIGHBOUR, seal } from '../support/twin/people.ts'
 import { usePhone } from '../support/twin/phone.ts'
 import { askBySms, fillForms, listPosts, pathsOf, postAll } from '../support/twin/posts.ts'
-import { findIds, listRoutes, namesIn, type Params, readAll, VALUES } from '../support/twin/reads.ts'
+import {
+  findIds,
+  listRoutes,
+  namesIn,
+  type Params,
+  readAgain,
+  readAll,
+  VALUES,
+} from '../support/twin/reads.ts'
 import { PUBLIC, Twins } from '../support/twin/twins.ts'
 
 // The village knew a mother and her daughters. In one register they are sealed, in the other they have moved to another
@@ -54,7 +62,8 @@ test('she is sealed with her daughters in one register and has moved with them i
 
 for (const role of [PUBLIC, ...NEIGHBOURS])
   test(`${role} reads the same in both registers`, async () => {
-    await readAll(twins, role, pathsOf(role, GETS), params)
+    // the database hides the same rows from the camat as from the village
+    await readAll(twins, role, pathsOf(role, GETS), params, role === 'camat' ? 0 : undefined)
     assertSame()
   })
 
@@ -70,7 +79,7 @@ test('the village gets the same answers to what it sends about her, and reads th
   await sendAll(twins, role, DOORS)
   await postAll(twins, role, pathsOf(role, POSTS), params)
   await twins.both((register) => register.work())
-  await readAll(twins, role, pathsOf(role, GETS), await readParams(['impor_id']))
+  await readAgain(twins, role, pathsOf(role, GETS), await readParams(['impor_id']))
   assertSame()
 })
 

@@ -7,7 +7,15 @@ import { runWithout } from '../support/regency.ts'
 import { DOORS, fieldsOf, isOf, nameOf, sendAll, TABLES } from '../support/twin/acts.ts'
 import { MOTHER, NEIGHBOUR } from '../support/twin/people.ts'
 import { askBySms, fillForms, listPosts, pathsOf, postAll } from '../support/twin/posts.ts'
-import { findIds, listRoutes, namesIn, type Params, readAll, VALUES } from '../support/twin/reads.ts'
+import {
+  findIds,
+  listRoutes,
+  namesIn,
+  type Params,
+  readAgain,
+  readAll,
+  VALUES,
+} from '../support/twin/reads.ts'
 import { PUBLIC, Twins } from '../support/twin/twins.ts'
 import { usePhone } from '../support/twin/phone.ts'
 import { uuidFrom } from '../../src/platform/lib/uuid.ts'
@@ -173,9 +181,13 @@ test('the comparison sees a leak: for her case team the registers differ, in a p
   assert.equal(twins.takeDifferences().length, urls.length)
 })
 
-for (const role of [PUBLIC, 'mitra', ...OFFICERS])
+/** These ask every address. The database hides the same rows from each other officer as from one of them (`levelOf`). */
+const THOROUGH = [PUBLIC, 'mitra', 'operator_desa', 'admin_kabkota']
+
+for (const [n, role] of [PUBLIC, 'mitra', ...OFFICERS].entries())
   test(`${role} reads the same in both registers`, async () => {
-    const refused = await readAll(twins, role, pathsOf(role, GETS), params)
+    const turn = THOROUGH.includes(role) ? undefined : n
+    const refused = await readAll(twins, role, pathsOf(role, GETS), params, turn)
     assertSame()
     assert.deepEqual(
       refused.filter((path) => !Object.values(UNASKED).flat().includes(path)),
@@ -224,17 +236,20 @@ for (const role of ['mitra', ...OFFICERS])
     assert.deepEqual(unfilled, [], 'these acts refused every input')
   })
 
-for (const role of ['operator_desa', 'admin_kabkota', 'petugas_faskes', 'pemilik_program'])
-  test(`after the acts and their jobs ${role} reads the same`, async () => {
-    await twins.both((register) => assertDerivedTrue(register, 'the acts of outside roles'))
-    await readAll(twins, role, pathsOf(role, GETS), await readParams())
-    assertSame()
-  })
+test('after the acts and their jobs', async (t) => {
+  await twins.both((register) => assertDerivedTrue(register, 'the acts of outside roles'))
+  const later = await readParams()
+  for (const role of ['operator_desa', 'admin_kabkota', 'petugas_faskes', 'pemilik_program'])
+    await t.test(`${role} reads the same`, async () => {
+      await readAgain(twins, role, pathsOf(role, GETS), later)
+      assertSame()
+    })
+})
 
 test('a regency on its own shows the same to its administrator and its regent', async () => {
   await twins.both((register) => runWithout(register))
   for (const role of ['admin_kabkota', 'penandatangan'])
-    await readAll(twins, role, pathsOf(role, GETS), params)
+    await readAll(twins, role, pathsOf(role, GETS), params, 2)
   assertSame()
   await twins.both((register) => runWithout(register, []))
 })

@@ -8,6 +8,7 @@ import type { Register } from './registers.ts'
 import type { Twins } from './twins.ts'
 import { KEJADIAN } from './field-work.ts'
 import { traitsOf } from '../pages/crawl.ts'
+import { IS_FULL } from '../pairwise.ts'
 
 /** The values of each parameter of a route. */
 export type Params = ReadonlyMap<string, readonly string[]>
@@ -121,8 +122,28 @@ const QUERIES: readonly (readonly [RegExp, readonly string[]])[] = [
 /** A refusal of the role, which comes before anything is read. */
 const REFUSED = [401, 403]
 
-/** Asks for these routes with all their parameters, then follows a link for each value of a filter. Returns the routes that refused the request itself. */
-export async function readAll(twins: Twins, role: string, paths: readonly string[], params: Params) {
+const FEW = 4
+/** Only the acts make these, so no earlier reading has had them. */
+const MADE_BY_ACTS = /:(impor|unduhan)_id/
+
+/** The first of a route's addresses, and others at even distances. `turn` shifts these. */
+function pickFew(path: string, urls: readonly string[], turn: number): readonly string[] {
+  if (IS_FULL || urls.length <= FEW || MADE_BY_ACTS.test(path)) return urls
+  const step = Math.ceil(urls.length / FEW)
+  return urls.filter((_, at) => at === 0 || (at + turn) % step === 0)
+}
+
+/**
+ * Asks for these routes with all their parameters, then follows a link for each value of a filter. With a `turn`, it asks
+ * each route with a few of them. Returns the routes that refused the request itself.
+ */
+export async function readAll(
+  twins: Twins,
+  role: string,
+  paths: readonly string[],
+  params: Params,
+  turn?: number,
+) {
   const seen = new Set<string>()
   const links: string[] = []
   const unfilled: string[] = []
@@ -137,10 +158,13 @@ export async function readAll(twins: Twins, role: string, paths: readonly string
   }
   for (const path of paths) {
     const queries = QUERIES.find(([pattern]) => pattern.test(path))?.[1].map((query) => `?${query}`) ?? ['']
-    for (const url of fillPath(path, params).flatMap((filled) => queries.map((query) => filled + query))) {
+    const urls = fillPath(path, params).flatMap((filled) => queries.map((query) => filled + query))
+    for (const url of turn === undefined ? urls : pickFew(path, urls, turn)) {
       const status = await read(url)
       if (status === 400 || status === 422) unfilled.push(path)
-      if (REFUSED.includes(status)) break
+      if (!REFUSED.includes(status)) continue
+      if (url === urls[0]) twins.refused.add(`${role} ${path}`)
+      break
     }
   }
   const within = new Set(paths.map((path) => path.split('/')[1]))
@@ -148,6 +172,14 @@ export async function readAll(twins: Twins, role: string, paths: readonly string
   for (const link of links)
     if (isNew(link) && !ASIDE.test(link) && within.has(link.split(/[/?]/)[1])) await read(link)
   return [...new Set(unfilled)]
+}
+
+/** Reads once more, after acts that have changed no role: the routes that were open to it, each with a few addresses. */
+export async function readAgain(twins: Twins, role: string, paths: readonly string[], params: Params) {
+  const open = paths.filter(
+    (path) => IS_FULL || MADE_BY_ACTS.test(path) || !twins.refused.has(`${role} ${path}`),
+  )
+  await readAll(twins, role, open, params, 1)
 }
 
 /** An address without its ids and numbers. Words in its query stay: they choose a queue or a part of a page. */

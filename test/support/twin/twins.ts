@@ -22,6 +22,8 @@ export class Twins {
   readonly hidden: readonly Sought[]
   /** In the twin register they have lived too, and have moved to another regency. */
   readonly haveMoved: boolean
+  /** Each role and route that a reading has found closed. */
+  readonly refused = new Set<string>()
   #differences: string[] = []
   #asked = 0
   #now = Date.parse(`${TODAY}T09:00:00+07:00`)
