@@ -17,6 +17,7 @@ import { playerOf } from '../support/acts/walk.ts'
 import { noteKepesertaan } from '../../src/core/kepesertaan/note-kepesertaan.ts'
 import { uuidFrom } from '../../src/platform/lib/uuid.ts'
 import { analyzeChanged } from '../support/analyze.ts'
+import { IS_FULL } from '../support/pairwise.ts'
 import { reportDeath } from '../support/records/kematian.ts'
 
 // In a regency on its own, one officer takes each act about people who all receive aid. The payment list stays as it is.
@@ -77,26 +78,60 @@ const HARMFUL: Readonly<Record<string, (individu_id: string) => Promise<object> 
   },
 }
 
+/** Their acts are about officers, the office, its figures and its partners. */
+const OF_THE_OFFICE =
+  `petugas pengakuan penelaah penandatangan bukaan temuan_bukaan kantor kerja sambungan hari_libur
+  batas_wilayah jumlah_penduduk penjangkauan rencana papan survei tawaran penyedia lembaga susunan pertolongan`.split(
+    /\s+/,
+  )
+
+type Alone = (typeof ALONE)[number]
+
+function namesNobody({ declared: { noun, fields } }: Alone): boolean {
+  return OF_THE_OFFICE.includes(noun) && !/"(individu_id|keluarga_id|nik)":/.test(JSON.stringify(fields))
+}
+
+/** Acts that name nobody follow each other between two lists. Any other has two lists of its own. */
+const TURNS: Alone[][] = []
+for (const one of ALONE) {
+  const last = TURNS.at(-1)
+  if (!IS_FULL && namesNobody(one) && last?.every(namesNobody)) last.push(one)
+  else TURNS.push([one])
+}
+
 const FIRST_MONTH = 2026 * 12 + 10
-for (const [n, { declared, peran }] of ALONE.entries())
-  test(`${declared.tindakan} by one ${peran} changes no line of a payment list`, async () => {
-    const month = FIRST_MONTH + n
-    const periode = `${Math.floor(month / 12)}-${String((month % 12) + 1).padStart(2, '0')}`
-    await testDb.setJam(`${periode}-10T09:00:00+07:00`)
+
+async function prepareAlone(one: Alone) {
+  const { declared } = one
+  const month = FIRST_MONTH + ALONE.indexOf(one)
+  const periode = `${Math.floor(month / 12)}-${String((month % 12) + 1).padStart(2, '0')}`
+  await testDb.setJam(`${periode}-10T09:00:00+07:00`)
+  await runWithout(regency, [])
+  const prepare = OFFICE_INPUTS[declared.tindakan] ?? usualInputs
+  const own = await prepare({ regency, periode, hari: `${periode}-10`, isStandIn: 'instead' in declared })
+  await runWithout(regency)
+  return { periode, own }
+}
+
+for (const turn of TURNS) {
+  const names = turn.map(({ declared, peran }) => `${declared.tindakan} by one ${peran}`)
+  test(`${names.join(', then ')} changes no line of a payment list`, async () => {
     await analyzeChanged(testDb.owner)
-    await runWithout(regency, [])
-    const prepare = OFFICE_INPUTS[declared.tindakan] ?? usualInputs
-    const own = await prepare({ regency, periode, hari: `${periode}-10`, isStandIn: 'instead' in declared })
-    await runWithout(regency)
-    await giveAll(periode)
-    const harmful = await HARMFUL[declared.tindakan]?.(String(own['individu_id']))
-    const before = await readPaymentList(ask, 'PKH', periode)
-    assert.ok(before.length > 0)
-    const sent = {
-      ...sampleOf(declared.fields, { dasar: 'SK 9/2026', ...own, ...harmful }),
-      peristiwa_id: randomUUID(),
+    let before: string[] = []
+    for (const one of turn) {
+      const { declared, peran } = one
+      const { periode, own } = await prepareAlone(one)
+      if (one === turn[0]) await giveAll(periode)
+      const harmful = await HARMFUL[declared.tindakan]?.(String(own['individu_id']))
+      if (one === turn[0]) before = await readPaymentList(ask, 'PKH', periode)
+      assert.ok(before.length > 0)
+      const sent = {
+        ...sampleOf(declared.fields, { dasar: 'SK 9/2026', ...own, ...harmful }),
+        peristiwa_id: randomUUID(),
+      }
+      const answer = await ask(playerOf(peran), 'POST', `/api/v1/${declared.noun}/${declared.tindakan}`, sent)
+      assert.equal(answer.statusCode, 200, answer.body)
+      if (one === turn.at(-1)) assert.deepEqual(await readPaymentList(ask, 'PKH', periode), before)
     }
-    const answer = await ask(playerOf(peran), 'POST', `/api/v1/${declared.noun}/${declared.tindakan}`, sent)
-    assert.equal(answer.statusCode, 200, answer.body)
-    assert.deepEqual(await readPaymentList(ask, 'PKH', periode), before)
   })
+}
