@@ -13,6 +13,7 @@ import { createFieldClient } from '../support/field/lapangan.ts'
 import { openOffice, wordsOf } from '../support/pages/small-office.ts'
 import { act, DESA, type Regency, runWithout, WINDOW_OPEN } from '../support/regency.ts'
 import { Office } from '../support/years/office.ts'
+import { IS_FULL } from '../support/pairwise.ts'
 
 const TODAY = '2026-11-10'
 const NAMES = ['Asih', 'Darmi', 'Euis', 'Imas', 'Kokom', 'Laras', 'Mimin', 'Nenden', 'Wartini']
@@ -84,7 +85,7 @@ async function recordAnswer(
   await desk.apply(file, '3201', { program_jawaban: 'BPNT', tanggal_jawaban: TODAY })
 }
 
-for (const hasMinistry of [true, false])
+for (const hasMinistry of IS_FULL ? [true, false] : [false])
   test(`each need and the twin without one are found, listed and paid in one month, ${hasMinistry ? 'with' : 'without'} the ministry`, async () => {
     const office = await Office.open(hasMinistry)
     const { regency } = office

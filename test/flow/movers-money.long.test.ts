@@ -12,6 +12,7 @@ import { type Cast, createStory, HUSBAND, populate, WIFE } from '../support/year
 import { GRANDMOTHER, SUITOR, TODDLER } from '../support/years/scripts.ts'
 import { AWAY, HOME, type Person, type Program, regencyOf, type Story } from '../support/years/story.ts'
 import { findBook } from '../support/citizen/aid-page.ts'
+import { IS_FULL } from '../support/pairwise.ts'
 
 const [JANUARY, FEBRUARY, MARCH] = ['2027-01', '2027-02', '2027-03']
 const MOVE = 'they move to another regency'
@@ -106,7 +107,7 @@ async function openOffice(t: TestContext, hasMinistry: boolean, stories: readonl
   }
 }
 
-for (const hasMinistry of [true, false])
+for (const hasMinistry of IS_FULL ? [true, false] : [true])
   test(`money follows who has moved or married, ${hasMinistry ? 'with' : 'without'} the ministry`, async (t) => {
     const mover = createStory('mover', [cast('BPNT', WIFE)], 1)
     const mother = createStory('mother', [cast('PKH', WIFE, TODDLER)], 2)

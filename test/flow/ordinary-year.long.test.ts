@@ -114,11 +114,10 @@ async function assertTotalsAndClose({ office, book, planted }: YearWorld, progra
   assert.deepEqual([sumBy(all, (one) => one.paid), sumBy(all, (one) => one.outstanding)], [banked, short])
 }
 
-for (const [way, hasMinistry, usual] of [
-  ['decided here', true, 'PKH'],
-  ['recorded', false, 'BPNT'],
-] as const) {
-  const programs = IS_FULL ? PROGRAMS : [usual]
+// years.long.test.ts pays recorded aid in every run
+for (const hasMinistry of IS_FULL ? [true, false] : [true]) {
+  const way = hasMinistry ? 'decided here' : 'recorded'
+  const programs = IS_FULL ? PROGRAMS : (['PKH'] as const)
   test(`${programs.join(' and ')}, ${way}: an ordinary year leaves only its planted faults open`, async (t) => {
     const office = await Office.open(hasMinistry)
     t.after(() => office.close())

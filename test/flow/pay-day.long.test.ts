@@ -38,6 +38,7 @@ import {
   runWithout,
 } from '../support/regency.ts'
 import { readLetterTexts } from '../support/files/pdf-text.ts'
+import { IS_FULL } from '../support/pairwise.ts'
 
 const JANUARY = { program: 'BPNT', periode: '2027-01' }
 
@@ -117,7 +118,7 @@ async function createOffice(t: TestContext, isAlone: boolean) {
   }
 }
 
-for (const isAlone of [false, true])
+for (const isAlone of IS_FULL ? [false, true] : [true])
   test(`a round’s day and her book, ${isAlone ? 'without' : 'with'} the ministry`, async (t) => {
     const { testDb, regency, ask, post, add, decide, pay, read, sendSms } = await createOffice(t, isAlone)
     const ani = await add('Ani')

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { sumBy } from '../../src/platform/lib/sum.ts'
+import { IS_FULL } from '../support/pairwise.ts'
 import { playWorkload } from '../support/workload/play-workload.ts'
 import { computeFigures, formatWorkload, listObstacles } from '../support/workload/report.ts'
 import { REGENCY_FAMILIES, scaleItem, Tally } from '../support/workload/tally.ts'
@@ -26,7 +27,7 @@ const RUNS = [
   },
 ]
 
-for (const { hasMinistry, months, visits, most } of RUNS)
+for (const { hasMinistry, months, visits, most } of RUNS.filter((run) => IS_FULL || !run.hasMinistry))
   test(`${hasMinistry ? 'with' : 'without'} the ministry, an office’s work has not grown, and each lie reaches a second officer`, async () => {
     const workload = await playWorkload({ families: FAMILIES, months, hasMinistry, seed: 1 })
     assert.deepEqual(

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { test, type TestContext } from 'node:test'
 import { runIndikator } from '../../src/measures/indikator/indikator-jobs.ts'
+import { IS_FULL } from '../support/pairwise.ts'
 import { actor } from '../support/regency.ts'
 import { createScene, type Fate, type Scene } from '../support/twin/payee.ts'
 import { HUSBAND, MOTHER, NEIGHBOUR } from '../support/twin/people.ts'
@@ -42,7 +43,7 @@ async function openTwins(t: TestContext, isAlone: boolean, innocent: Fate) {
   return { twins, both, compare }
 }
 
-for (const isAlone of [false, true])
+for (const isAlone of IS_FULL ? [false, true] : [false])
   test(`a sealed payee and one who has moved, ${isAlone ? 'without' : 'with'} the ministry`, async (t) => {
     const { twins, both, compare } = await openTwins(t, isAlone, 'otherRegency')
 
@@ -117,7 +118,7 @@ for (const isAlone of [false, true])
     })
   })
 
-for (const isAlone of [false, true])
+for (const isAlone of IS_FULL ? [false, true] : [true])
   test(`a list before the parting is like one before the head confirms a move, ${isAlone ? 'without' : 'with'} the ministry`, async (t) => {
     const { both, compare } = await openTwins(t, isAlone, 'otherVillage')
     const hers = (periode: string): string => `${MOTHER.nama_lengkap} ${periode} 200000`
