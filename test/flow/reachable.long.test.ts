@@ -15,6 +15,7 @@ import {
   findOpen,
   INSTALLATIONS,
   keyOf,
+  listUnlike,
   newcomer,
   officersOf,
   type State,
@@ -111,7 +112,10 @@ function look(
   const isNamed = (peran: string) =>
     steps.some((step) => [step.peran, step.peran_kedua].includes(peran) || step.peran === 'luar')
   const present = [
-    ...officers.filter(({ peran }) => isNamed(peran)).map((one) => actOf(one, luar)),
+    ...listUnlike(
+      officers.filter(({ peran }) => isNamed(peran)),
+      state,
+    ).map((one) => actOf(one, luar)),
     ...['pembuat', 'subjek', 'sistem'].filter(isNamed).map((peran) => actOf(peran, luar)),
     ...luar
       .filter((pihak) => steps.some(({ kelas }) => kelas === pihak))

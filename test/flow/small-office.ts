@@ -80,7 +80,15 @@ export function findOpen(act: Act, state: State, acts: readonly CaseAct[]): Opti
   if (!maySee(peran, state.jalur)) return []
   const langkah_saya = state.sekali.filter((one) => one.petugas_id === petugas_id).map((one) => one.tindakan)
   const perkara: Partial<Perkara> = { ...state, langkah_saya, periode: PERIODE, jendela: ALL_OPEN }
-  return findOptions(act, perkara as Perkara, acts).filter(({ problem }) => problem === null)
+  // the others would only be refused, and a refusal costs more than all else here
+  const own = acts.filter(
+    ({ kind, tindakan, derived }) =>
+      derived ||
+      kind
+        .find(tindakan, state.jalur, state.status)
+        .some((step) => step.peran === peran || step.peran_kedua === peran || step.peran === 'luar'),
+  )
+  return findOptions(act, perkara as Perkara, own).filter(({ problem }) => problem === null)
 }
 
 /** The case after this option, as writeSteps leaves it. */
@@ -99,11 +107,28 @@ export function take({ actor }: Act, state: State, { step, isParaf }: Option, ke
   return { ...state, status: step.ke, asal: keepsAsal ? state.status : '', pelaku, paraf: [], sekali }
 }
 
+function listDone(list: State['paraf'], id: string): string[] {
+  return list.flatMap((one) => (one.petugas_id === id ? one.tindakan : [])).toSorted()
+}
+
+function partOf({ pelaku, paraf, sekali }: State, id: string): string {
+  return [pelaku[id] ?? '-', ...listDone(sekali, id), ...listDone(paraf, id)].join('+')
+}
+
+/** One of each role and part in this case. The others' steps lead to cases with the same keys. */
+export function listUnlike(officers: readonly Appointed[], state: State): Appointed[] {
+  const alike = Map.groupBy(officers, ({ peran, petugas_id }) => `${peran} ${partOf(state, petugas_id)}`)
+  return [...alike.values()].flatMap((same) => same.slice(0, 1))
+}
+
 /** The same for cases that differ only in which human of a group did what. */
-export function keyOf({ jalur, status, asal, pelaku, paraf, sekali }: State): string {
-  const done = (list: State['paraf'], id: string) =>
-    list.flatMap((one) => (one.petugas_id === id ? one.tindakan : [])).toSorted()
-  const partOf = (id: string) => [pelaku[id] ?? '-', ...done(sekali, id), ...done(paraf, id)].join('+')
-  const groups = GROUPS.map(({ ids }) => ids.map(partOf).toSorted().join())
-  return [jalur, status, asal, ...groups, ...done(paraf, 'earlier')].join(' ')
+export function keyOf(state: State): string {
+  const { jalur, status, asal, paraf } = state
+  const groups = GROUPS.map(({ ids }) =>
+    ids
+      .map((id) => partOf(state, id))
+      .toSorted()
+      .join(),
+  )
+  return [jalur, status, asal, ...groups, ...listDone(paraf, 'earlier')].join(' ')
 }
