@@ -109,6 +109,13 @@ for (const { kind, acts } of kindsOf(ACTS).filter((one) => one.kind.jenis !== 'a
   })
 
 test('every derived form is English, also when it comes back with errors', async () => {
+  // for a token that has opened no overview, a form's page doesn't read the officer's work anew
+  const formApp = createOfficeApp(doorsOf(regency))
+  const openForm = (peran: string, url: string, payload?: object) => {
+    const authorization = `Bearer ${tokenOf(playerOf(peran))}.${peran}`
+    const headers = { authorization, cookie: 'bahasa=en', accept: 'text/html' }
+    return formApp.inject({ method: payload ? 'POST' : 'GET', url, headers, ...(payload && { payload }) })
+  }
   const forms = [
     ...kindsOf(ACTS).flatMap(({ kind, acts }) =>
       acts
@@ -121,8 +128,8 @@ test('every derived form is English, also when it comes back with errors', async
   for (const { one, url } of forms) {
     const [peran] = rolesOf(one, []).filter(isOfficer)
     if (peran === undefined) continue
-    found.push(...check(url, (await open(peran, url)).body))
-    const sent = await open(peran, url, { peristiwa_id: uuidFrom('kosong', url) })
+    found.push(...check(url, (await openForm(peran, url)).body))
+    const sent = await openForm(peran, url, { peristiwa_id: uuidFrom('kosong', url) })
     if (sent.statusCode === 303) continue
     const alert = /<div class="card problem".*?<\/div>/.exec(sent.body)?.[0] ?? ''
     found.push(

@@ -18,10 +18,22 @@ const office = createOfficeDeps(regency.setara, loadWilayah())
 /** An office finds these by their tasks and by the search box. */
 const RARE = ['lintas', 'salinan']
 
+type Page = Awaited<ReturnType<typeof ask>>
+
+/** Opens each address once for each role. */
+function createOpener(): (peran: PeranPetugas, url: string) => Promise<Page> {
+  const pages = new Map<string, Page>()
+  return async (peran, url) => {
+    const page = pages.get(`${peran} ${url}`) ?? (await ask(peran, url))
+    pages.set(`${peran} ${url}`, page)
+    return page
+  }
+}
+
 /** Every address within two clicks from home. Each page that is one click away must open. */
-async function crawl(peran: PeranPetugas): Promise<Set<string>> {
+async function crawl(open: ReturnType<typeof createOpener>, peran: PeranPetugas): Promise<Set<string>> {
   const linksAt = async (url: string) => {
-    const { statusCode, body } = await ask(peran, url)
+    const { statusCode, body } = await open(peran, url)
     assert.equal(statusCode, 200, `${peran}: ${url}`)
     return linksOf(body).flatMap(({ href }) => (href.startsWith('/petugas') ? href : []))
   }
@@ -35,17 +47,19 @@ for (const [way, luar] of [
   ['all', []],
   ['alone', PIHAK],
 ] as const) {
+  const open = createOpener()
+
   test(`${way}: every page of the former menu is at most two clicks from home, and opens`, async () => {
     await runWithout(regency, luar)
     for (const [peran, pages] of Object.entries(FORMER[way]) as [PeranPetugas, string][]) {
-      const reached = await crawl(peran)
+      const reached = await crawl(open, peran)
       for (const page of pages.split(' ').filter(Boolean)) {
         // the form of an act is opened from the row of its thing
         const [href = ''] = MOVED[page]?.[0]?.split('#') ?? [`/petugas/${page.replace(/\/\w*[A-Z]\w*$/, '')}`]
         // a queue leads to the inbox
-        const { location = href } = (await ask(peran, href)).headers
+        const { location = href } = (await open(peran, href)).headers
         assert.ok(RARE.includes(page) || reached.has(location.replace(/\?.*/, '')), `${peran}: ${href}`)
-        assert.equal((await ask(peran, location)).statusCode, 200, `${peran}: ${href}`)
+        assert.equal((await open(peran, location)).statusCode, 200, `${peran}: ${href}`)
       }
     }
   })
@@ -59,7 +73,7 @@ for (const [way, luar] of [
       assert.ok(officer)
       const tasks = await act(regency, officer, async (own) => listTasks(own, office))
       for (const href of new Set(tasks.map((task) => task.href.replace(/#.*/, '')))) {
-        const { statusCode } = await ask(peran, href)
+        const { statusCode } = await open(peran, href)
         if (statusCode !== 200) closed.push(`${peran}: ${href} ${statusCode}`)
       }
     }
