@@ -16,9 +16,10 @@ import type { Jawaban } from '../../src/fieldwork/kiriman/instrumen/instrumen.ts
 import { API, type TandaTerima, type Tugas } from '../../src/fieldwork/kiriman/protocol.ts'
 import { uuidFrom } from '../../src/platform/lib/uuid.ts'
 import { createFieldOffice, type Family } from '../support/field/field-office.ts'
+import { IS_FULL } from '../support/pairwise.ts'
 
 // The app's own store and sender against the whole server. Only the screen, the disk and the network are played.
-const FAMILIES = 200
+const FAMILIES = IS_FULL ? 200 : 70
 const SEED = 20261110
 const NOW = new Date('2026-11-10T09:00:00+07:00')
 
@@ -143,7 +144,7 @@ async function drawPicture(n: number): Promise<Bytes> {
   return new Uint8Array(await sharp({ create }).jpeg().toBuffer())
 }
 
-test('200 families with random kills, lost receipts and reordering: none is lost, none is doubled', async (t) => {
+test(`${FAMILIES} families with random kills, lost receipts and reordering: none is lost, none is doubled`, async (t) => {
   const families = new Map<string, Family>()
   for (let n = 0; n < FAMILIES; n++) {
     const family = await office.createFamily(`Warga ${n}`, n % 20 === 0 ? 3 : 1)
@@ -190,7 +191,7 @@ test('200 families with random kills, lost receipts and reordering: none is lost
   assert.equal(await sendAll(running.store, running.line), null)
   await deliverLate(1)
   t.diagnostic(`${forms.length} forms; ${JSON.stringify(befallen)}`)
-  for (const times of Object.values(befallen)) assert.ok(times >= 10, JSON.stringify(befallen))
+  for (const times of Object.values(befallen)) assert.ok(times >= FAMILIES / 20, JSON.stringify(befallen))
 
   const { unsent, drafts } = await running.store.overview(NOW)
   assert.deepEqual([unsent, drafts], [[], []], 'nothing is left on the phone')

@@ -3,6 +3,7 @@ import { test } from 'node:test'
 import { officeActsOf } from '../../src/core/perkara/office/declared.ts'
 import { ACTS } from '../../src/main/assembly/features.ts'
 import { nextVillage } from '../support/aid/jawaban.ts'
+import { analyzeChanged } from '../support/analyze.ts'
 import { createTestDatabase } from '../support/database.ts'
 import { openCallCounter } from '../support/growth/count-calls.ts'
 import { inventRows, registerRows, type Row, type Shape, SHAPES } from '../support/growth/crowd.ts'
@@ -12,9 +13,10 @@ import { IS_FULL } from '../support/pairwise.ts'
 import { runWithout } from '../support/regency.ts'
 
 /** Rows of each shape. Both are a crowd, since fewer take other paths. */
-const [FEW, MANY] = [55, 165] as const
-/** Three times the rows are nine times the pairs. */
-const MOST_GROWTH = 6
+const FEW = 55
+const MANY = IS_FULL ? 165 : 110
+/** Twice the rows are four times the pairs, and three times the rows nine times. */
+const MOST_GROWTH = IS_FULL ? 6 : 3
 const PAIRS = (MANY * (MANY - 1)) / 2
 /** Processor time of the main thread, which other work on the machine does not lengthen. */
 const LONGEST_STALL_MS = 3_000
@@ -52,11 +54,12 @@ test('rows that are alike', async (t) => {
   const office = await createOffice(testDb)
   const invent = (door: Pick<Door, 'isImport'>, count: number) =>
     createCrowd(office, door, inventRows(Object.keys(SHAPES) as Shape[], count))
-  const registered = { [FEW]: await invent({}, FEW), [MANY]: await invent({}, MANY) }
+  const registered = { few: await invent({}, FEW), many: await invent({}, MANY) }
   const counter = await openCallCounter()
   t.after(() => counter.close().then(() => testDb.close()))
-  async function countCalls(door: Door, count: typeof FEW | typeof MANY) {
-    const crowd = door.isImport ? await invent(door, count) : registered[count]
+  async function countCalls(door: Door, size: keyof typeof registered) {
+    await analyzeChanged(testDb.owner)
+    const crowd = door.isImport ? await invent(door, size === 'few' ? FEW : MANY) : registered[size]
     const status = await send(office, door, crowd, false)
     assert.ok(door.refuses ? status >= 400 && status < 500 : status === 200, `status ${status}`)
     if (door.readsEarlier) assert.equal(await send(office, door, crowd, true), 200)
@@ -64,7 +67,7 @@ test('rows that are alike', async (t) => {
   }
   for (const [name, door] of Object.entries(DOORS).filter(([, one]) => IS_FULL || !one.isFullOnly))
     await t.test(`${name}: no function is called for each pair of rows`, async () => {
-      const [few, many] = [await countCalls(door, FEW), await countCalls(door, MANY)]
+      const [few, many] = [await countCalls(door, 'few'), await countCalls(door, 'many')]
       const quadratic = [...many].filter(
         ([place, calls]) => calls >= PAIRS && calls > MOST_GROWTH * (few.get(place) ?? 0),
       )
