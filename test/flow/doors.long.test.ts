@@ -14,12 +14,13 @@ import { openNextPages } from '../support/acts/next-page.ts'
 import { fillForm, flatten, sampleOf } from '../support/acts/forms.ts'
 import { clientOf, createOfficeApp, doorsOf } from '../support/office-client.ts'
 import { readCase } from '../support/cases.ts'
+import { IS_FULL } from '../support/pairwise.ts'
 import { createRegency, runWithout } from '../support/regency.ts'
 import { isOfficer, officerFor, walk, wayTo } from '../support/acts/walk.ts'
 import { DOKUMEN_SAMPLE, findFree, walkWithout } from '../support/acts/without.ts'
 
-// For every act that an officer has in a step table, each of its results is tested through its page and through the
-// API. The list comes from the step tables, so an act without a page or API fails here.
+// For every act that an officer has in a step table, each of its results is tested through its page, and one through
+// the API. The list comes from the step tables, so an act without a page or API fails here.
 const testDb = await createTestDatabase()
 after(() => testDb.close())
 const regency = await createRegency(testDb)
@@ -28,6 +29,11 @@ const ask = clientOf(app)
 const assertNextOpens = openNextPages(regency)
 
 type Door = 'api' | 'page'
+
+/** The API passes any result on in the same way, while a page has fields for each. */
+function listDoors(isFirstResult: boolean): Door[] {
+  return IS_FULL || isFirstResult ? ['api', 'page'] : ['page']
+}
 
 /** For each kind: the steps of officers where everybody is on the installation, and those that stand in for somebody. */
 const TABLES = KINDS.flatMap(({ kind }) => {
@@ -53,7 +59,7 @@ for (const { kind, mode, steps } of TABLES) {
       continue
     }
     for (const goal of new Map(rows.map((row) => [row.ke, row])).values())
-      for (const door of ['api', 'page'] as const)
+      for (const door of listDoors(goal.ke === rows[0]?.ke))
         test(`${kind.jenis} ${tindakan} to ${goal.ke}${mode}: ${door}`, async () => {
           assert.ok(declared, 'no declaration')
           const first = rows.find((row) => row.ke === goal.ke) ?? goal

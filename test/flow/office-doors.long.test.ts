@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import type { LightMyRequestResponse } from 'fastify'
+import { Type } from 'typebox'
 import { recordLayanan, WHOLE_NATION } from '../../src/platform/db/installation/layanan.ts'
 import { uuidFrom } from '../../src/platform/lib/uuid.ts'
 import { ACTS } from '../../src/main/assembly/features.ts'
@@ -53,6 +54,8 @@ function nameOf({ noun, tindakan, pihak }: OfficeAct): string {
   return `${noun} ${tindakan}${pihak ? ` without ${pihak}` : ''}`
 }
 
+const ledAlike = new Set<string>()
+
 for (const declared of WAYS) {
   const name = nameOf(declared)
   test(`${name}: api`, async () => {
@@ -68,8 +71,20 @@ for (const declared of WAYS) {
 
 for (const declared of WAYS) if (declared.noun !== 'daerah') testOtherRoles(declared)
 
+/** The next page follows from an act's noun and from the things that it names, so one such act stands for the others. */
+function isLedAnew({ noun, fields }: OfficeAct, peran: string): boolean {
+  const ids = Object.entries(fields).flatMap(([name, field]) =>
+    isUuid(field) && !Type.IsOptional(field) ? name : [],
+  )
+  const key = [noun, peran, ...ids.slice(0, 1)].join()
+  const isNew = !ledAlike.has(key)
+  ledAlike.add(key)
+  return isNew
+}
+
 function testOtherRoles(declared: OfficeAct): void {
-  for (const peran of declared.oleh.slice(1).filter(isOfficer))
+  const others = declared.oleh.slice(1).filter(isOfficer)
+  for (const peran of others.filter((one) => IS_FULL || isLedAnew(declared, one)))
     test(`${nameOf(declared)}: the next page opens for a ${peran}`, async () => {
       const sent = await prepareInput(declared)
       try {

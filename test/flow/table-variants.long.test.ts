@@ -7,6 +7,7 @@ import { prepareAnggaran } from '../support/aid/anggaran.ts'
 import { createTestDatabase } from '../support/database.ts'
 import { createOfficeApp, doorsOf } from '../support/office-client.ts'
 import { OFFICE_INPUTS } from '../support/acts/office-inputs.ts'
+import { IS_FULL } from '../support/pairwise.ts'
 import { askAgain, payFor } from '../support/aid/pbi.ts'
 import { act, createCitizen, createRegency, type OfficerName, runWithout } from '../support/regency.ts'
 import { sendTable } from '../support/files/table-form.ts'
@@ -32,12 +33,16 @@ const rowsOf = async (text: string) => (await testDb.owner.query({ text, rowMode
 const inputOf = async (tindakan: string): Promise<Record<string, unknown>> =>
   (await OFFICE_INPUTS[tindakan]?.({ regency, periode, hari, isStandIn: false })) ?? {}
 
-/** Each variant must give what the clean CSV gives, and that must match `expected`. */
+const TURNS = 3
+let turn = 0
+
+/** Each variant must give what the clean CSV gives, and that must match `expected`. The doors share them in turn. */
 async function assertAlike(clean: string, expected: RegExp, resultOf: (bytes: Buffer) => Promise<unknown>) {
   const twin = JSON.stringify(await resultOf(Buffer.from(clean)))
   assert.match(twin, expected)
+  let at = turn++
   for await (const [name, bytes] of variantsOf(tableOf(clean), clean.indexOf('\n')))
-    assert.equal(JSON.stringify(await resultOf(bytes)), twin, name)
+    if (IS_FULL || at++ % TURNS === 0) assert.equal(JSON.stringify(await resultOf(bytes)), twin, name)
 }
 
 /** The rows that a preview shows between these words, without their numbers. */
