@@ -15,6 +15,7 @@ import { sampleOf } from '../support/acts/forms.ts'
 import { eraseAll, Markers, markFields, readPages } from '../support/records/markers.ts'
 import { clientOf, createOfficeApp, doorsOf } from '../support/office-client.ts'
 import { OFFICE_INPUTS, usualInputs } from '../support/acts/office-inputs.ts'
+import { IS_FULL } from '../support/pairwise.ts'
 import { createCitizen, createRegency, DESA, listAbsentWith, runWithout } from '../support/regency.ts'
 import { isOfficer, officerFor, playerOf, walk, wayTo } from '../support/acts/walk.ts'
 import { DOKUMEN_SAMPLE, findFree, walkWithout } from '../support/acts/without.ts'
@@ -214,6 +215,8 @@ test('each marker is found before the erasure, and none after it, in the databas
   pages.push(...lists.map(({ url }) => url))
   for (const nama of ['ratna', 'agus', 'galih'] as const)
     assert.deepEqual(await readPages(app, markers, nama, ['/petugas']), [])
-  for (const nama of ['budi', 'hendra'] as const)
-    assert.deepEqual(await readPages(app, markers, nama, pages), [])
+  for (const [turn, nama] of (['budi', 'hendra'] as const).entries()) {
+    const own = pages.filter((url, at) => IS_FULL || !url.includes('/kasus/') || at % 2 === turn)
+    assert.deepEqual(await readPages(app, markers, nama, own), [])
+  }
 })

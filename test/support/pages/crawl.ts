@@ -6,6 +6,8 @@ interface Visitor {
   cookies: Readonly<Record<string, string>>
   /** The links that are followed. */
   within: RegExp
+  /** 1: a link for each filter is enough, where otherwise each pair of filters has one. */
+  together?: 1 | 2
   /** Wraps each request, to measure it. The pages are then opened one at a time. */
   watch?: (open: () => Promise<Visit>) => Promise<Visit>
 }
@@ -27,9 +29,9 @@ export async function crawl(
   starts: readonly string[],
   visitor: Visitor,
 ): Promise<Visit[]> {
-  const { watch = (open) => open() } = visitor
+  const { watch = (open) => open(), together } = visitor
   const waiting = [...starts]
-  const shapes = new Set(starts.flatMap((url) => traitsOf(shapeOf(url))))
+  const shapes = new Set(starts.flatMap((url) => traitsOf(shapeOf(url), together)))
   const visits: Visit[] = []
   while (waiting.length > 0) {
     const urls = waiting.splice(0, visitor.watch ? 1 : AT_ONCE)
@@ -37,7 +39,7 @@ export async function crawl(
     visits.push(...next)
     for (const link of next.flatMap(({ links }) => links)) {
       if (!visitor.within.test(link) || ASIDE.test(link)) continue
-      const traits = traitsOf(shapeOf(link))
+      const traits = traitsOf(shapeOf(link), together)
       if (traits.every((trait) => shapes.has(trait))) continue
       for (const trait of traits) shapes.add(trait)
       waiting.push(link)

@@ -99,7 +99,8 @@ export async function readPages(
   nama: OfficerName,
   starts: readonly string[],
 ): Promise<string[]> {
-  const visits = await crawl(app, starts, { cookies: { petugas: tokenOf(nama) }, within: /^\/petugas/ })
+  const cookies = { petugas: tokenOf(nama) }
+  const visits = await crawl(app, starts, { cookies, within: /^\/petugas/, together: 1 })
   const failed = visits.filter(
     ({ url, statusCode }) => statusCode >= 500 || (statusCode === 410 && !OF_ONE.test(url)),
   )
