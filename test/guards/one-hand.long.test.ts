@@ -81,7 +81,7 @@ const HARMFUL: Readonly<Record<string, (individu_id: string) => Promise<object> 
 /** Their acts are about officers, the office, its figures and its partners. */
 const OF_THE_OFFICE =
   `petugas pengakuan penelaah penandatangan bukaan temuan_bukaan kantor kerja sambungan hari_libur
-  batas_wilayah jumlah_penduduk penjangkauan rencana papan survei tawaran penyedia lembaga susunan pertolongan`.split(
+  batas_wilayah jumlah_penduduk penjangkauan rencana papan tawaran penyedia lembaga susunan pertolongan`.split(
     /\s+/,
   )
 
