@@ -579,7 +579,8 @@ test('each route is open only to its roles and in their region, and shows sealed
 async function tryAs(route: string, role: Role) {
   const one = await ask(route, `${role} inside`, 'plain')
   assert.ok(one.statusCode < 500, `${route} ${role}: ${one.statusCode}`)
-  const hasSubject = /^GET .*:\w+_id/.test(route)
+  // a role is refused before any person or region is looked at
+  const hasSubject = /^GET .*:\w+_id/.test(route) && (IS_FULL || one.statusCode !== 403)
   const hasTwo = hasSubject && fillPath(route, 'plain') !== fillPath(route, 'sealed')
   const other = hasTwo ? await ask(route, `${role} inside`, 'sealed') : one
   const subjects: Subject[] = hasTwo ? ['plain', 'sealed'] : ['plain']
