@@ -100,6 +100,10 @@ const LISTS = [
   ),
 ]
 const withNames = (query: string): string => `${query}&keperluan=diperiksa`
+/** The API is asked for the totals and the names of each list, and the page for one of them in turn. */
+const PAGE_LISTS = IS_FULL
+  ? [...LISTS, ...LISTS.map(withNames)]
+  : LISTS.map((query, at) => (at % 2 === 0 ? withNames(query) : query))
 
 /** What pages ask for before they show anything. */
 const QUERIES: readonly (readonly [RegExp, readonly string[]])[] = [
@@ -109,7 +113,7 @@ const QUERIES: readonly (readonly [RegExp, readonly string[]])[] = [
     /ekspor\.csv$/,
     ['siks', 'opensid', 'opensid_xlsx', 'dtks'].map((bentuk) => `kode_desa=${DESA}&bentuk=${bentuk}`),
   ],
-  [/^\/petugas\/bnba$/, [...SPLITS.slice(0, 2), ...LISTS, ...LISTS.map(withNames)]],
+  [/^\/petugas\/bnba$/, [...SPLITS.slice(0, 2), ...PAGE_LISTS]],
   [/^\/api\/v1\/bnba$/, [...SPLITS, ...LISTS]],
   [/^\/api\/v1\/bnba\/nama$/, LISTS.map(withNames)],
   [/^\/mitra\/penerima\/daftar/, ['program=BPNT&periode=2026-11&wilayah=3201']],
