@@ -11,6 +11,31 @@ import { SECOND_HOLDER_JOB } from '../../../src/core/penduduk/search/second-hold
 /** Only ends a hang. */
 const PATIENCE_MS = 300_000
 
+export type Jobs = Readonly<Record<string, (isi: unknown) => unknown>>
+
+/** Any change of a family, an import, an appointment or a payment list asks for these, also in a test of other jobs. */
+const IGNORED = Object.fromEntries(
+  [ALONE_JOB, NAME_JOB, COMPARE_JOB, PASS_JOB, RECOUNT_JOB, SECOND_HOLDER_JOB].map((nama) => [
+    nama,
+    () => {},
+  ]),
+)
+
+const TAKE_NEXT = `delete from graphile_worker._private_jobs j using graphile_worker._private_tasks t
+  where t.id = j.task_id and j.id = (select id from graphile_worker._private_jobs order by priority, run_at, id limit 1)
+  returning t.identifier as nama, j.payload as isi`
+
+/** Runs the enqueued jobs in the queue's order until none is left. It saves a worker's new connections and its polling. */
+export async function runJobs({ owner }: Pick<TestDatabase, 'owner'>, jobs: Jobs): Promise<void> {
+  for (;;) {
+    const [next] = (await owner.query<{ nama: string; isi: unknown }>(TAKE_NEXT)).rows
+    if (!next) return
+    const job = jobs[next.nama] ?? IGNORED[next.nama]
+    if (!job) throw new Error(`nothing runs the job ${next.nama}`)
+    await job(next.isi)
+  }
+}
+
 /**
  * Runs these tasks until the queue is empty. Throws the error of the first failed job. (The package's own runOnce may
  * return while its last job is still running.)
@@ -19,16 +44,7 @@ export async function drainQueue(
   testDb: Pick<TestDatabase, 'owner' | 'url'>,
   taskList: TaskList,
 ): Promise<void> {
-  // any change of a family, an import, an appointment or a payment list asks for these, also in a test of other jobs
-  const runner = await startQueue(testDb, {
-    [ALONE_JOB]: () => {},
-    [NAME_JOB]: () => {},
-    [COMPARE_JOB]: () => {},
-    [PASS_JOB]: () => {},
-    [RECOUNT_JOB]: () => {},
-    [SECOND_HOLDER_JOB]: () => {},
-    ...taskList,
-  })
+  const runner = await startQueue(testDb, { ...IGNORED, ...taskList })
   try {
     await emptied(testDb)
   } finally {
