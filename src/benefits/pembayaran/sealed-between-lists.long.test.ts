@@ -21,6 +21,7 @@ import { moveIndividu } from '../../records/individu/keluarga/change-keluarga.ts
 import type { ListAsk } from './payees/recipients.ts'
 import { findUntaken } from './list/untaken-lists.ts'
 import { forgetOrders } from '../../../test/support/aid/payment-list.ts'
+import { isInTurn } from '../../../test/support/turns.ts'
 
 type Row = Record<string, string>
 
@@ -110,91 +111,103 @@ for (const [way, isAlone] of [
   ['with the ministry', false],
   ['in a regency on its own', true],
 ] as const) {
-  test(`${way}, each family is to be paid once a month, whenever its protection begins or ends`, async (t) => {
-    const { read, seal, unseal, nextMonth, isReminded, testDb } = await createOffice(t, isAlone)
-    await seal('Ani')
-    assert.deepEqual(toPay(await read('semua')), ['Bunga', 'Citra', 'Dewi'])
-    await unseal('Ani')
-    assert.ok(await isReminded(), 'unsealed between the two downloads')
-    await seal('Bunga')
-    await seal('Dewi')
-    const link = randomUUID()
-    const first = await read('dilindungi', link)
-    assert.deepEqual(toPay(first), ['Ani'])
-    assert.match(noteOf(first, 'Bunga'), /^JANGAN DIBAYAR DUA KALI.*untuk bank.*27 November 2026/)
-    assert.equal(first.length, 3)
-    assert.ok(!(await isReminded()))
+  if (isInTurn(1, Number(isAlone)))
+    test(`${way}, each family is to be paid once a month, whenever its protection begins or ends`, async (t) => {
+      const { read, seal, unseal, nextMonth, isReminded, testDb } = await createOffice(t, isAlone)
+      await seal('Ani')
+      assert.deepEqual(toPay(await read('semua')), ['Bunga', 'Citra', 'Dewi'])
+      await unseal('Ani')
+      assert.ok(await isReminded(), 'unsealed between the two downloads')
+      await seal('Bunga')
+      await seal('Dewi')
+      const link = randomUUID()
+      const first = await read('dilindungi', link)
+      assert.deepEqual(toPay(first), ['Ani'])
+      assert.match(noteOf(first, 'Bunga'), /^JANGAN DIBAYAR DUA KALI.*untuk bank.*27 November 2026/)
+      assert.equal(first.length, 3)
+      assert.ok(!(await isReminded()))
 
-    await seal('Citra')
-    assert.deepEqual(toPay(await read('dilindungi', link)), [], 'the first link, now that the list has grown')
-    const second = await read('dilindungi')
-    assert.deepEqual(toPay(second), [])
-    assert.match(noteOf(second, 'Ani'), /^JANGAN DIBAYAR DUA KALI.*dilindungi/)
-    assert.deepEqual(toPay(await read('semua')), [], 'Ani stays with the head')
-    await assert.rejects(direct(testDb, actor('hendra'), [['delete from penerima_unduhan']]), {
-      code: '42501',
+      await seal('Citra')
+      assert.deepEqual(
+        toPay(await read('dilindungi', link)),
+        [],
+        'the first link, now that the list has grown',
+      )
+      const second = await read('dilindungi')
+      assert.deepEqual(toPay(second), [])
+      assert.match(noteOf(second, 'Ani'), /^JANGAN DIBAYAR DUA KALI.*dilindungi/)
+      assert.deepEqual(toPay(await read('semua')), [], 'Ani stays with the head')
+      await assert.rejects(direct(testDb, actor('hendra'), [['delete from penerima_unduhan']]), {
+        code: '42501',
+      })
+      assert.deepEqual(await direct(testDb, actor('agus'), [['select from penerima_unduhan']]), [0])
+
+      await nextMonth()
+      const changes = await read('perubahan')
+      assert.deepEqual(listChanges(changes), [
+        'Ani baru',
+        'Bunga berakhir',
+        'Citra berakhir',
+        'Dewi berakhir',
+      ])
+      assert.deepEqual(toPay(await read('dilindungi')), ['Bunga', 'Citra', 'Dewi'])
     })
-    assert.deepEqual(await direct(testDb, actor('agus'), [['select from penerima_unduhan']]), [0])
 
-    await nextMonth()
-    const changes = await read('perubahan')
-    assert.deepEqual(listChanges(changes), ['Ani baru', 'Bunga berakhir', 'Citra berakhir', 'Dewi berakhir'])
-    assert.deepEqual(toPay(await read('dilindungi')), ['Bunga', 'Citra', 'Dewi'])
-  })
+  if (isInTurn(2, Number(isAlone)))
+    test(`${way}, the head's list comes first, or after a list of an earlier version or of changes only`, async (t) => {
+      const { read, seal, unseal, nextMonth, people, testDb } = await createOffice(t, isAlone)
+      await seal('Ani')
+      assert.deepEqual(toPay(await read('dilindungi')), ['Ani'])
+      await unseal('Ani')
+      await seal('Bunga')
+      assert.deepEqual(toPay(await read('semua')), ['Citra', 'Dewi'])
 
-  test(`${way}, the head's list comes first, or after a list of an earlier version or of changes only`, async (t) => {
-    const { read, seal, unseal, nextMonth, people, testDb } = await createOffice(t, isAlone)
-    await seal('Ani')
-    assert.deepEqual(toPay(await read('dilindungi')), ['Ani'])
-    await unseal('Ani')
-    await seal('Bunga')
-    assert.deepEqual(toPay(await read('semua')), ['Citra', 'Dewi'])
-
-    // as the upgrade finds it: no download is on record, and somebody is sealed whom no officer sealed
-    await testDb.owner.query(`delete from penerima_unduhan`)
-    await forgetOrders(testDb)
-    await testDb.owner.query(`delete from penerima_berkas where isi_daftar = 'dilindungi'`)
-    await testDb.owner.query(
-      `update individu set protection_level = 'tersegel', nama_lengkap = null, nama_norm = null, kunci_cari = null,
+      // as the upgrade finds it: no download is on record, and somebody is sealed whom no officer sealed
+      await testDb.owner.query(`delete from penerima_unduhan`)
+      await forgetOrders(testDb)
+      await testDb.owner.query(`delete from penerima_berkas where isi_daftar = 'dilindungi'`)
+      await testDb.owner.query(
+        `update individu set protection_level = 'tersegel', nama_lengkap = null, nama_norm = null, kunci_cari = null,
        lahir_nama_bi = null where individu_id = $1`,
-      [people.get('Citra')?.individu_id],
-    )
-    const upgraded = await read('dilindungi')
-    assert.deepEqual(toPay(upgraded), ['Bunga'])
-    assert.match(noteOf(upgraded, 'Citra'), /^PERIKSA DAHULU. Mungkin ada di daftar untuk bank/)
+        [people.get('Citra')?.individu_id],
+      )
+      const upgraded = await read('dilindungi')
+      assert.deepEqual(toPay(upgraded), ['Bunga'])
+      assert.match(noteOf(upgraded, 'Citra'), /^PERIKSA DAHULU. Mungkin ada di daftar untuk bank/)
 
-    await nextMonth()
-    assert.deepEqual(listChanges(await read('perubahan')), ['Citra berakhir'], 'no bank had Bunga')
-    assert.deepEqual(toPay(await read('dilindungi')), ['Bunga', 'Citra'])
-  })
-
-  test(`${way}, a bank is told once to stop paying a sealed payee, with the address that it had`, async (t) => {
-    const { read, seal, nextMonth, people, regency, testDb } = await createOffice(t, isAlone)
-    const had = (await read('semua')).find((row) => row['nama_lengkap'] === 'Ani')
-    await seal('Ani')
-    await sendOffice(regency, 'budi', moveIndividu, {
-      peristiwa_id: randomUUID(),
-      individu_id: people.get('Ani')?.individu_id,
-      sekeluarga: true,
-      kode_desa: DESA_LAIN,
-      alamat: 'Rumah Aman 1',
-      mulai: '2026-11-27',
-      bukti: 'Suratnya.',
+      await nextMonth()
+      assert.deepEqual(listChanges(await read('perubahan')), ['Citra berakhir'], 'no bank had Bunga')
+      assert.deepEqual(toPay(await read('dilindungi')), ['Bunga', 'Citra'])
     })
-    assert.deepEqual(
-      listChanges(await read('perubahan')).filter((one) => one.startsWith('Ani')),
-      [],
-    )
-    await nextMonth()
-    const ended = { ...had, perubahan: 'berakhir', periode: '2026-12', jumlah: '' }
-    assert.deepEqual(await read('perubahan'), [ended])
-    // as a release leaves it that told no bank
-    await testDb.owner.query('update penerima_unduhan set mengakhiri = false')
-    await nextMonth('2027-01')
-    assert.deepEqual(await read('perubahan'), [{ ...ended, periode: '2027-01' }])
-    await nextMonth('2027-02')
-    assert.deepEqual(await read('perubahan'), [])
-  })
+
+  if (isInTurn(3, Number(isAlone)))
+    test(`${way}, a bank is told once to stop paying a sealed payee, with the address that it had`, async (t) => {
+      const { read, seal, nextMonth, people, regency, testDb } = await createOffice(t, isAlone)
+      const had = (await read('semua')).find((row) => row['nama_lengkap'] === 'Ani')
+      await seal('Ani')
+      await sendOffice(regency, 'budi', moveIndividu, {
+        peristiwa_id: randomUUID(),
+        individu_id: people.get('Ani')?.individu_id,
+        sekeluarga: true,
+        kode_desa: DESA_LAIN,
+        alamat: 'Rumah Aman 1',
+        mulai: '2026-11-27',
+        bukti: 'Suratnya.',
+      })
+      assert.deepEqual(
+        listChanges(await read('perubahan')).filter((one) => one.startsWith('Ani')),
+        [],
+      )
+      await nextMonth()
+      const ended = { ...had, perubahan: 'berakhir', periode: '2026-12', jumlah: '' }
+      assert.deepEqual(await read('perubahan'), [ended])
+      // as a release leaves it that told no bank
+      await testDb.owner.query('update penerima_unduhan set mengakhiri = false')
+      await nextMonth('2027-01')
+      assert.deepEqual(await read('perubahan'), [{ ...ended, periode: '2027-01' }])
+      await nextMonth('2027-02')
+      assert.deepEqual(await read('perubahan'), [])
+    })
 }
 
 test('news of aid that a list gives to a sealed wife is hers alone, however the report names the family', async (t) => {

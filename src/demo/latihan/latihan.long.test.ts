@@ -18,6 +18,7 @@ import { loadWilayah } from '../../core/wilayah/wilayah.ts'
 import { idOfAct, Officer } from '../simulasi/month/client.ts'
 import { EXERCISES, exercisesOf } from './exercises.ts'
 import { Practice } from './practice.ts'
+import { isInTurn } from '../../../test/support/turns.ts'
 
 // The 23rd: the windows of the month have long closed, but not for those who practise.
 const testDb = await createTestDatabase()
@@ -240,8 +241,10 @@ async function begin(nama: string, kode: string): Promise<Trainee> {
   return one
 }
 
-function testEach(mode: string, plays: Readonly<Record<string, Play>>): void {
-  for (const [kode, play] of Object.entries(plays))
+/** The exercises of both modes take turns between them. */
+function testEach(mode: string, turn: number, own: Readonly<Record<string, Play>> = {}): void {
+  const shared = Object.entries(IN_BOTH).filter((_, n) => isInTurn(n, turn))
+  for (const [kode, play] of [...shared, ...Object.entries(own)])
     test(`${mode}: two start ${kode} at once, and each is ticked by their own work`, async () => {
       const both = await Promise.all(['Eka', 'Dwi'].map((nama) => begin(`${nama} ${kode} ${today}`, kode)))
       for (const one of both) {
@@ -252,7 +255,7 @@ function testEach(mode: string, plays: Readonly<Record<string, Play>>): void {
     })
 }
 
-testEach('with the ministry', IN_BOTH)
+testEach('with the ministry', 0)
 
 test('when the ministry leaves, its roles go, the hand-over comes, and what was done stays', async () => {
   const [budi, minister] = [await enter('Budi Santoso', 'verifikator'), await enter('Bu Menteri', 'menteri')]
@@ -275,7 +278,7 @@ test('alone, on the last day of the year, every exercise can be prepared', async
   await startAll()
 })
 
-testEach('alone', { ...IN_BOTH, ...ONLY_ALONE })
+testEach('alone', 1, ONLY_ALONE)
 
 test('alone, the learners take the month’s own list through its letter to a hand-over', async () => {
   const month = await ask(await enter('Bu Kadis', 'kepala_opd'), '/petugas/bulan?langkah=3')

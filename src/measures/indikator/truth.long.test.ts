@@ -19,6 +19,7 @@ import { FIGURES, triwulanOf } from './indikator.ts'
 import { runIndikator } from './indikator-jobs.ts'
 import type { Split } from './exact.ts'
 import { removalCandidates } from './rows/place-rows.ts'
+import { IS_FULL } from '../../../test/support/pairwise.ts'
 
 // December 2026 and its quarter are counted twice: by the program from the tables, and here from the population's plain facts.
 const known = createPopulation(900)
@@ -280,40 +281,41 @@ for (const isRecorded of [false, true]) {
       )
   })
 
-  test(`${way}: the job publishes these counts within their margins, and what is unknown has no number`, async () => {
-    await runIndikator(regency.setara, actor('sistem'))
-    const all = await findNilai(testDb.db.publik, '3201')
-    for (const { kode } of FIGURES.filter(({ aturan }) => aturan !== 'per_penerima'))
-      for (const { program, pair } of truth.filter((one) => one.kode === kode)) {
-        const [part = 0, whole = 0] = pair
-        const nilai = pickNilai(all, { kode, periode: '2026-12', program })
-        const [{ bawah = 0, atas = 100 }, [least, most]] = [
-          { ...rangeOf(nilai) },
-          nilai.batas?.whole ?? [0, 12],
-        ]
-        assert.ok(
-          least <= whole &&
-            whole <= most &&
-            (whole < 50 || nilai.persen !== null || rangeOf(nilai)?.isOneSided),
-          `${kode} ${program}`,
-        )
-        assert.ok(bawah * whole <= 100 * part && 100 * part <= atas * whole, `${kode} ${program}`)
-      }
-    const unknown = UNSPLIT.filter(
-      ({ kode }) => pickNilai(all, { kode, periode: '2026-12' }).keadaan === 'tidak_diketahui',
-    ).map(({ kode }) => kode)
-    assert.deepEqual(unknown, [
-      'eksklusi',
-      'inklusi',
-      'di_luar_daftar',
-      ...(isRecorded ? ['di_luar_kuota'] : []),
-    ])
-    assert.equal(
-      pickNilai(all, { kode: 'padan', periode: '2026-11' }).keadaan,
-      'tidak_diketahui',
-      'nobody knows how November ended',
-    )
-    await runIndikator(regency.setara, actor('sistem'))
-    assert.deepEqual(await findNilai(testDb.db.publik, '3201'), all)
-  })
+  if (IS_FULL || !isRecorded)
+    test(`${way}: the job publishes these counts within their margins, and what is unknown has no number`, async () => {
+      await runIndikator(regency.setara, actor('sistem'))
+      const all = await findNilai(testDb.db.publik, '3201')
+      for (const { kode } of FIGURES.filter(({ aturan }) => aturan !== 'per_penerima'))
+        for (const { program, pair } of truth.filter((one) => one.kode === kode)) {
+          const [part = 0, whole = 0] = pair
+          const nilai = pickNilai(all, { kode, periode: '2026-12', program })
+          const [{ bawah = 0, atas = 100 }, [least, most]] = [
+            { ...rangeOf(nilai) },
+            nilai.batas?.whole ?? [0, 12],
+          ]
+          assert.ok(
+            least <= whole &&
+              whole <= most &&
+              (whole < 50 || nilai.persen !== null || rangeOf(nilai)?.isOneSided),
+            `${kode} ${program}`,
+          )
+          assert.ok(bawah * whole <= 100 * part && 100 * part <= atas * whole, `${kode} ${program}`)
+        }
+      const unknown = UNSPLIT.filter(
+        ({ kode }) => pickNilai(all, { kode, periode: '2026-12' }).keadaan === 'tidak_diketahui',
+      ).map(({ kode }) => kode)
+      assert.deepEqual(unknown, [
+        'eksklusi',
+        'inklusi',
+        'di_luar_daftar',
+        ...(isRecorded ? ['di_luar_kuota'] : []),
+      ])
+      assert.equal(
+        pickNilai(all, { kode: 'padan', periode: '2026-11' }).keadaan,
+        'tidak_diketahui',
+        'nobody knows how November ended',
+      )
+      await runIndikator(regency.setara, actor('sistem'))
+      assert.deepEqual(await findNilai(testDb.db.publik, '3201'), all)
+    })
 }

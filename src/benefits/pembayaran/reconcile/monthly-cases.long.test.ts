@@ -25,6 +25,7 @@ import { findStale } from './find-stale.ts'
 import { reconcile } from './reconcile.ts'
 import { runRecount } from './recount.ts'
 import { findScheme } from './scheme.ts'
+import { isInTurn } from '../../../../test/support/turns.ts'
 
 const HEAD = 'nik,periode,tanggal,jumlah,keadaan,nik_pengganti,nik_ahli_waris,program'
 
@@ -88,101 +89,105 @@ async function openOffice(t: TestContext, program: 'PKH' | 'BPNT', isAlone: bool
 
 const widowOf = ({ others: [widow] }: Family): string => widow?.nik ?? assert.fail()
 
-for (const [program, isAlone, whole, first] of [
-  ['BPNT', true, 200_000, '2026-12'],
-  ['BPNT', false, 200_000, '2026-12'],
-  ['PKH', true, 600_000, '2026-10'],
-  ['PKH', false, 600_000, '2026-10'],
+// each turn has both programmes, and both ways
+for (const [program, isAlone, whole, first, turn] of [
+  ['BPNT', true, 200_000, '2026-12', 0],
+  ['BPNT', false, 200_000, '2026-12', 1],
+  ['PKH', true, 600_000, '2026-10', 1],
+  ['PKH', false, 600_000, '2026-10', 0],
 ] as const) {
   const aid = `${isAlone ? 'recorded' : 'decided'} ${program}`
 
-  test(`${aid}: what reaches the widow is no finding, and what stays with her late husband is one`, async (t) => {
-    const { add, decide, take, upload, read, oweAgain, regency } = await openOffice(t, program, isAlone)
-    const couple = (nama: string): Promise<Family> => add(nama, { head: ELDER, others: [`Janda ${nama}`] })
-    const [failed, returned, part] = [await couple('Gagal'), await couple('Retur'), await couple('Separuh')]
-    const [replaced, kept, again] = [await couple('Ganti'), await couple('Tetap'), await couple('Lagi')]
-    const inherited = await couple('Waris')
-    await decide('2026-12')
-    const acuan = (await take()).find((row) => row['nama_lengkap'] === 'Tetap')?.['acuan'] ?? ''
-    for (const { individu_id } of [failed, returned, part, replaced, kept, again, inherited])
-      await reportDeath(regency, individu_id, '2026-12-20')
-    await upload('2026-12-28T10:00', [
-      [failed.nik, first, '2026-12-22', whole, 'gagal_omspan'],
-      [again.nik, first, '2026-12-22', whole, 'gagal_omspan'],
-      [returned.nik, first, '2026-12-22', whole],
-      [returned.nik, first, '2026-12-23', whole, 'dikembalikan'],
-      [part.nik, first, '2026-12-19', whole],
-      [part.nik, first, '2026-12-23', whole / 2, 'dikembalikan'],
-      [replaced.nik, first, '2026-12-22', whole, 'dibayar', widowOf(replaced)],
-      [inherited.nik, first, '2026-12-22', whole, 'dibayar', '', widowOf(inherited)],
-      [acuan, first, '2026-12-22', whole],
-    ])
-    for (const family of [failed, returned, part, again]) await oweAgain(family, first)
-    await decide('2027-01')
-    await take()
-    const arrears = (await take('susulan')).map((row): Row => {
-      const who =
-        { 'Janda Retur': row['nik'], 'Janda Lagi': again.nik }[row['nama_lengkap'] ?? ''] ?? row['acuan']
-      return [who ?? '', row['periode'] ?? '', '2027-01-29', Number(row['jumlah_tahap'] || row['jumlah'])]
+  if (isInTurn(0, turn))
+    test(`${aid}: what reaches the widow is no finding, and what stays with her late husband is one`, async (t) => {
+      const { add, decide, take, upload, read, oweAgain, regency } = await openOffice(t, program, isAlone)
+      const couple = (nama: string): Promise<Family> => add(nama, { head: ELDER, others: [`Janda ${nama}`] })
+      const [failed, returned, part] = [await couple('Gagal'), await couple('Retur'), await couple('Separuh')]
+      const [replaced, kept, again] = [await couple('Ganti'), await couple('Tetap'), await couple('Lagi')]
+      const inherited = await couple('Waris')
+      await decide('2026-12')
+      const acuan = (await take()).find((row) => row['nama_lengkap'] === 'Tetap')?.['acuan'] ?? ''
+      for (const { individu_id } of [failed, returned, part, replaced, kept, again, inherited])
+        await reportDeath(regency, individu_id, '2026-12-20')
+      await upload('2026-12-28T10:00', [
+        [failed.nik, first, '2026-12-22', whole, 'gagal_omspan'],
+        [again.nik, first, '2026-12-22', whole, 'gagal_omspan'],
+        [returned.nik, first, '2026-12-22', whole],
+        [returned.nik, first, '2026-12-23', whole, 'dikembalikan'],
+        [part.nik, first, '2026-12-19', whole],
+        [part.nik, first, '2026-12-23', whole / 2, 'dikembalikan'],
+        [replaced.nik, first, '2026-12-22', whole, 'dibayar', widowOf(replaced)],
+        [inherited.nik, first, '2026-12-22', whole, 'dibayar', '', widowOf(inherited)],
+        [acuan, first, '2026-12-22', whole],
+      ])
+      for (const family of [failed, returned, part, again]) await oweAgain(family, first)
+      await decide('2027-01')
+      await take()
+      const arrears = (await take('susulan')).map((row): Row => {
+        const who =
+          { 'Janda Retur': row['nik'], 'Janda Lagi': again.nik }[row['nama_lengkap'] ?? ''] ?? row['acuan']
+        return [who ?? '', row['periode'] ?? '', '2027-01-29', Number(row['jumlah_tahap'] || row['jumlah'])]
+      })
+      await upload('2027-01-30T10:00', arrears)
+      for (const family of [failed, returned, part, replaced, inherited])
+        assert.equal(await read(family, first), `${whole}`, family.nama)
+      for (const family of [kept, again])
+        assert.equal(await read(family, first), `${whole}, meninggal ${whole}`, family.nama)
     })
-    await upload('2027-01-30T10:00', arrears)
-    for (const family of [failed, returned, part, replaced, inherited])
-      assert.equal(await read(family, first), `${whole}`, family.nama)
-    for (const family of [kept, again])
-      assert.equal(await read(family, first), `${whole}, meninggal ${whole}`, family.nama)
-  })
 
-  test(`${aid}: parts that add up are no finding, and anything more is one`, async (t) => {
-    const { add, decide, take, upload, read } = await openOffice(t, program, isAlone)
-    const elder = (nama: string): Promise<Family> => add(nama, { head: ELDER })
-    const [halves, unequal] = [await elder('Paruh'), await elder('Timpang')]
-    const [twice, thrice] = [await elder('Ganda'), await elder('Tiga')]
-    await decide('2026-12')
-    await take()
-    const half = whole / 2
-    await upload('2026-12-28T10:00', [
-      [halves.nik, first, '2026-12-10', half],
-      [unequal.nik, first, '2026-12-20', whole / 4],
-      [twice.nik, first, '2026-12-10', whole],
-      [thrice.nik, first, '2026-12-10', half],
-      [thrice.nik, first, '2026-12-11', half],
-    ])
-    const isUnknown = isAlone && program === 'PKH'
-    assert.equal(await read(halves, first), isUnknown ? `${half}` : `${half}, kurang ${half}`)
-    await upload('2026-12-28T11:00', [
-      [halves.nik, first, '2026-12-20', half],
-      [unequal.nik, first, '2026-12-10', (whole * 3) / 4],
-      [twice.nik, '2026-12', '2026-12-20', whole],
-      [thrice.nik, first, '2026-12-20', half],
-    ])
-    for (const family of [halves, unequal]) assert.equal(await read(family, first), `${whole}`, family.nama)
-    assert.equal(await read(twice, first), `${2 * whole}, dua_kali ${whole}`)
-    assert.equal(await read(thrice, first), `${3 * half}, dua_kali ${half}`)
-  })
+  if (isInTurn(1, turn))
+    test(`${aid}: parts that add up are no finding, and anything more is one`, async (t) => {
+      const { add, decide, take, upload, read } = await openOffice(t, program, isAlone)
+      const elder = (nama: string): Promise<Family> => add(nama, { head: ELDER })
+      const [halves, unequal] = [await elder('Paruh'), await elder('Timpang')]
+      const [twice, thrice] = [await elder('Ganda'), await elder('Tiga')]
+      await decide('2026-12')
+      await take()
+      const half = whole / 2
+      await upload('2026-12-28T10:00', [
+        [halves.nik, first, '2026-12-10', half],
+        [unequal.nik, first, '2026-12-20', whole / 4],
+        [twice.nik, first, '2026-12-10', whole],
+        [thrice.nik, first, '2026-12-10', half],
+        [thrice.nik, first, '2026-12-11', half],
+      ])
+      const isUnknown = isAlone && program === 'PKH'
+      assert.equal(await read(halves, first), isUnknown ? `${half}` : `${half}, kurang ${half}`)
+      await upload('2026-12-28T11:00', [
+        [halves.nik, first, '2026-12-20', half],
+        [unequal.nik, first, '2026-12-10', (whole * 3) / 4],
+        [twice.nik, '2026-12', '2026-12-20', whole],
+        [thrice.nik, first, '2026-12-20', half],
+      ])
+      for (const family of [halves, unequal]) assert.equal(await read(family, first), `${whole}`, family.nama)
+      assert.equal(await read(twice, first), `${2 * whole}, dua_kali ${whole}`)
+      assert.equal(await read(thrice, first), `${3 * half}, dua_kali ${half}`)
+    })
 
-  test(`${aid}: what both of a mover's regencies pay is a finding, whichever comes first`, async (t) => {
-    const { add, decide, take, upload, read, move, readElsewhere, regency } = await openOffice(
-      t,
-      program,
-      isAlone,
-    )
-    const [early, late] = [await add('Dini', { head: ELDER }), await add('Lambat', { head: ELDER })]
-    await decide('2026-12')
-    await take()
-    for (const { individu_id } of [early, late]) await move(individu_id, true)
-    await upload('2027-01-03T10:00', [[early.nik, '2027-01', '2027-01-03', whole]])
-    assert.equal(await read(early, '2027-01'), `${whole}`, 'so far she is paid once')
-    await decide('2027-01')
-    await runRecount(regency.setara, actor('sistem'), {})
-    assert.equal((await readElsewhere('2027-01')).length, 2)
-    if (isAlone) {
-      const [stale] = await act(regency, 'sistem', (own) => findStale(own, '3201'))
-      assert.ok(stale?.sources.has('2027-01'), 'the old regency counts the period again')
-    }
-    await upload('2027-01-28T10:00', [[late.nik, '2027-01', '2027-01-28', whole]])
-    for (const family of [early, late])
-      assert.equal(await read(family, '2027-01'), `${whole}, tanpa_hak ${whole}`, family.nama)
-  })
+  if (isInTurn(2, turn))
+    test(`${aid}: what both of a mover's regencies pay is a finding, whichever comes first`, async (t) => {
+      const { add, decide, take, upload, read, move, readElsewhere, regency } = await openOffice(
+        t,
+        program,
+        isAlone,
+      )
+      const [early, late] = [await add('Dini', { head: ELDER }), await add('Lambat', { head: ELDER })]
+      await decide('2026-12')
+      await take()
+      for (const { individu_id } of [early, late]) await move(individu_id, true)
+      await upload('2027-01-03T10:00', [[early.nik, '2027-01', '2027-01-03', whole]])
+      assert.equal(await read(early, '2027-01'), `${whole}`, 'so far she is paid once')
+      await decide('2027-01')
+      await runRecount(regency.setara, actor('sistem'), {})
+      assert.equal((await readElsewhere('2027-01')).length, 2)
+      if (isAlone) {
+        const [stale] = await act(regency, 'sistem', (own) => findStale(own, '3201'))
+        assert.ok(stale?.sources.has('2027-01'), 'the old regency counts the period again')
+      }
+      await upload('2027-01-28T10:00', [[late.nik, '2027-01', '2027-01-28', whole]])
+      for (const family of [early, late])
+        assert.equal(await read(family, '2027-01'), `${whole}, tanpa_hak ${whole}`, family.nama)
+    })
 }
 
 for (const isAlone of [true, false])

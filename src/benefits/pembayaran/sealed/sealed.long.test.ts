@@ -23,6 +23,7 @@ import { openCase } from '../../../../test/support/browser.ts'
 import { caseWeb } from '../../../../test/support/citizen/case-web.ts'
 import { createSampleApp } from '../../../../test/support/citizen/citizen-app.ts'
 import { textOf } from '../../../../test/support/pages/visitor.ts'
+import { listInTurn } from '../../../../test/support/turns.ts'
 
 const [MONEY, PARTING] = [/BPNT November 2026 sudah dikirim/, /meninggalkan rumah tangganya/]
 const TASK = /Tanyakan bantuannya kepada penerima yang dilindungi/
@@ -105,10 +106,10 @@ async function createOffice(t: TestContext, isAlone: boolean, program = 'BPNT') 
   }
 }
 
-for (const [way, isAlone] of [
+for (const [way, isAlone] of listInTurn(1, [
   ['with the ministry', false],
   ['in a regency on its own', true],
-] as const)
+] as const))
   test(`${way}, a sealed payee keeps her aid and her arrear, and who stays is paid once two officers have parted them`, async (t) => {
     const { regency, ask, dewi, read, seal, part, answer, begin, post, report, readQuestions } =
       await createOffice(t, isAlone)
@@ -148,7 +149,7 @@ for (const [way, isAlone] of [
     assert.deepEqual([await read('susulan'), await read('susulan_dilindungi')], [stayed, ['Dewi 200000']])
   })
 
-for (const isAlone of [false, true])
+for (const isAlone of listInTurn(0, [false, true]))
   test(`${isAlone ? 'without' : 'with'} the ministry, who stays is told to wait, and is owed the month in which nobody asked her`, async (t) => {
     const { regency, ask, dewi, eko, read, seal, begin, report, readQuestions } = await createOffice(
       t,
@@ -189,7 +190,7 @@ for (const isAlone of [false, true])
     assert.match(await readPage(), /^(?!.*tetap hak).*Desember 2026.{0,40}Rp200\.000/)
   })
 
-for (const isAlone of [false, true])
+for (const isAlone of listInTurn(1, [false, true]))
   test(`${isAlone ? 'without' : 'with'} the ministry, a sealed adult who is not the payee is asked too, and then paid apart`, async (t) => {
     const { regency, eko, read, post, begin, readQuestions } = await createOffice(t, isAlone)
     const { individu_id } = eko

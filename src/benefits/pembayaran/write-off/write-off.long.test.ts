@@ -20,6 +20,7 @@ import { confirmCatatan } from '../catatan/decide-catatan.ts'
 import { runRecount } from '../reconcile/recount.ts'
 import { readTotals } from '../reconcile/totals.ts'
 import { runArrears } from '../susulan/follow-arrears.ts'
+import { isInTurn, listInTurn } from '../../../../test/support/turns.ts'
 
 const MONTH = '2026-12'
 const RECEIVES = /\(BPNT\) keluarganya menerima/
@@ -80,105 +81,118 @@ async function createDesk(t: TestContext, program: 'BPNT' | 'PKH', isAlone: bool
   }
 }
 
-for (const [way, isAlone, hasList] of [
+const WAYS = [
   ['decided here', false, true],
   ['recorded', true, true],
   ['recorded, without a list', true, false],
-] as const) {
-  test(`${way}: a lone death ends what did not reach her, until it is taken back`, async (t) => {
-    const { regency, add, decide, take, report, sumUp, read, post } = await createDesk(t, 'BPNT', isAlone)
-    const [early, late, idle] = [await add('Awal'), await add('Akhir'), await add('Diam')]
-    const widower = await add('Duda', { others: ['Anak Duda'] })
-    await decide(MONTH)
-    if (hasList) await take()
-    await reportDeath(regency, early.individu_id, '2026-12-05')
-    await report(
-      [early, 'dikembalikan', 200_000],
-      [late, 'gagal_omspan'],
-      [idle, 'tidak_transaksi'],
-      [widower, 'dikembalikan'],
-    )
-    const said = { individu_id: late.individu_id, arah: 'meninggal', bukti: 'Dilihat sendiri.' }
-    await post('rina', 'individu/tellKematian', { ...said, sumber: 'desa' })
-    assert.deepEqual(await sumUp(), [0, 600, 200, 'gagal 2'])
+] as const
 
-    await regency.testDb.setJam('2027-01-10T09:00:00+07:00')
-    for (const one of [late, idle, widower]) await reportDeath(regency, one.individu_id, '2027-01-05')
-    assert.deepEqual(await sumUp(), [0, 200, 600, 'gagal 1'])
-    const answered = await read(`program/BPNT/temuan?periode=${MONTH}`)
-    assert.match(
-      textOf(answered, ' '),
-      /Diam.*?penerima meninggal, tanpa anggota keluarga lain \(uangnya belum dilaporkan kembali\)/,
-    )
-    assert.match(await read(`program/BPNT?periode=${MONTH}`), /1 bantuan yang gugur belum dilaporkan kembali/)
+for (const [turn, [way, isAlone, hasList]] of WAYS.entries()) {
+  if (isInTurn(2, turn, WAYS.length))
+    test(`${way}: a lone death ends what did not reach her, until it is taken back`, async (t) => {
+      const { regency, add, decide, take, report, sumUp, read, post } = await createDesk(t, 'BPNT', isAlone)
+      const [early, late, idle] = [await add('Awal'), await add('Akhir'), await add('Diam')]
+      const widower = await add('Duda', { others: ['Anak Duda'] })
+      await decide(MONTH)
+      if (hasList) await take()
+      await reportDeath(regency, early.individu_id, '2026-12-05')
+      await report(
+        [early, 'dikembalikan', 200_000],
+        [late, 'gagal_omspan'],
+        [idle, 'tidak_transaksi'],
+        [widower, 'dikembalikan'],
+      )
+      const said = { individu_id: late.individu_id, arah: 'meninggal', bukti: 'Dilihat sendiri.' }
+      await post('rina', 'individu/tellKematian', { ...said, sumber: 'desa' })
+      assert.deepEqual(await sumUp(), [0, 600, 200, 'gagal 2'])
 
-    await reportAlive(regency, late.individu_id)
-    await send(regency, 'hendra', confirmCatatan, { catatan_dipilih: [uuidFrom('hidup', late.individu_id)] })
-    assert.deepEqual(await sumUp(), [0, 400, 400, 'gagal 2'])
-  })
+      await regency.testDb.setJam('2027-01-10T09:00:00+07:00')
+      for (const one of [late, idle, widower]) await reportDeath(regency, one.individu_id, '2027-01-05')
+      assert.deepEqual(await sumUp(), [0, 200, 600, 'gagal 1'])
+      const answered = await read(`program/BPNT/temuan?periode=${MONTH}`)
+      assert.match(
+        textOf(answered, ' '),
+        /Diam.*?penerima meninggal, tanpa anggota keluarga lain \(uangnya belum dilaporkan kembali\)/,
+      )
+      assert.match(
+        await read(`program/BPNT?periode=${MONTH}`),
+        /1 bantuan yang gugur belum dilaporkan kembali/,
+      )
 
-  test(`${way}: two officers end what an excluded civil servant was owed, and can take that back`, async (t) => {
-    const desk = await createDesk(t, 'BPNT', isAlone)
-    const { add, decide, take, report, answer, sumUp, read, post, byTwo, ask } = desk
-    const [servant, second, third] = [await add('Pegawai'), await add('Kedua'), await add('Ketiga')]
-    await decide(MONTH)
-    if (hasList) await take()
-    await report([servant, 'exclude_pekerjaan'], [second, 'exclude_pekerjaan'], [third, 'overlap_sdm_kesos'])
-    assert.deepEqual(await sumUp(), [0, 600, 0, 'gagal 3'])
-    const open = await read(`program/BPNT/temuan?periode=${MONTH}&jenis=gagal`)
-    const forms = [`decideSusulan\\?individu_id=${servant.individu_id}`, 'decideSusulanBulk']
-    for (const form of forms) {
-      const href = new RegExp(`penerima/${form}[^"]+`).exec(open)?.[0] ?? assert.fail(form)
-      assert.match(await read(href.replaceAll('&amp;', '&')), /tidak terutang lagi: gugur/)
-    }
-    const fields = {
-      individu_id: servant.individu_id,
-      program: 'BPNT',
-      periode: MONTH,
-      putusan_susulan: 'gugur',
-      keterangan_temuan,
-    }
-    const peristiwa_id = await post('hendra', 'penerima/decideSusulan', fields)
-    assert.deepEqual(await sumUp(), [0, 600, 0, 'gagal 3'])
-    await post('budi', 'penerima/decideSusulan', { ...fields, peristiwa_id })
-    assert.deepEqual(await sumUp(), [0, 400, 200, 'gagal 2'])
-    const told = await desk.regency.testDb.owner.query(
-      `select individu_id from kabar where kode = 'anggaran.gugur'`,
-    )
-    assert.deepEqual(told.rows, [{ individu_id: servant.individu_id }])
-    const page = await desk.readOwnPage(servant)
-    assert.match(
-      page,
-      /tidak lagi menjadi hak Anda\. Yang belum dibayar untuk Desember 2026 tidak akan dibayar/,
-    )
-    assert.doesNotMatch(page, /Suratnya sudah dilihat/)
+      await reportAlive(regency, late.individu_id)
+      await send(regency, 'hendra', confirmCatatan, {
+        catatan_dipilih: [uuidFrom('hidup', late.individu_id)],
+      })
+      assert.deepEqual(await sumUp(), [0, 400, 400, 'gagal 2'])
+    })
 
-    const round = {
-      program: 'BPNT',
-      periode: MONTH,
-      sebab_susulan: 'dikeluarkan',
-      jumlah_susulan: 2,
-      keterangan_temuan,
-    }
-    await assert.rejects(
-      byTwo('penerima/decideSusulanBulk', { ...round, putusan_susulan: 'terutang' }),
-      /hanya_gugur/,
-    )
-    await byTwo('penerima/decideSusulanBulk', { ...round, putusan_susulan: 'gugur' })
-    assert.deepEqual(await sumUp(), [0, 0, 600])
-    await post('hendra', 'pembayaran/closeTahap', { program: 'BPNT', periode: MONTH })
-    const account = await ask('melati', 'GET', '/petugas/program/BPNT/laporan-nama.xlsx?tahun=2026')
-    assert.match(
-      JSON.stringify(await readSheets(account.rawPayload)),
-      /sisanya gugur.*Suratnya sudah dilihat/,
-    )
+  if (isInTurn(1, turn, WAYS.length))
+    test(`${way}: two officers end what an excluded civil servant was owed, and can take that back`, async (t) => {
+      const desk = await createDesk(t, 'BPNT', isAlone)
+      const { add, decide, take, report, answer, sumUp, read, post, byTwo, ask } = desk
+      const [servant, second, third] = [await add('Pegawai'), await add('Kedua'), await add('Ketiga')]
+      await decide(MONTH)
+      if (hasList) await take()
+      await report(
+        [servant, 'exclude_pekerjaan'],
+        [second, 'exclude_pekerjaan'],
+        [third, 'overlap_sdm_kesos'],
+      )
+      assert.deepEqual(await sumUp(), [0, 600, 0, 'gagal 3'])
+      const open = await read(`program/BPNT/temuan?periode=${MONTH}&jenis=gagal`)
+      const forms = [`decideSusulan\\?individu_id=${servant.individu_id}`, 'decideSusulanBulk']
+      for (const form of forms) {
+        const href = new RegExp(`penerima/${form}[^"]+`).exec(open)?.[0] ?? assert.fail(form)
+        assert.match(await read(href.replaceAll('&amp;', '&')), /tidak terutang lagi: gugur/)
+      }
+      const fields = {
+        individu_id: servant.individu_id,
+        program: 'BPNT',
+        periode: MONTH,
+        putusan_susulan: 'gugur',
+        keterangan_temuan,
+      }
+      const peristiwa_id = await post('hendra', 'penerima/decideSusulan', fields)
+      assert.deepEqual(await sumUp(), [0, 600, 0, 'gagal 3'])
+      await post('budi', 'penerima/decideSusulan', { ...fields, peristiwa_id })
+      assert.deepEqual(await sumUp(), [0, 400, 200, 'gagal 2'])
+      const told = await desk.regency.testDb.owner.query(
+        `select individu_id from kabar where kode = 'anggaran.gugur'`,
+      )
+      assert.deepEqual(told.rows, [{ individu_id: servant.individu_id }])
+      const page = await desk.readOwnPage(servant)
+      assert.match(
+        page,
+        /tidak lagi menjadi hak Anda\. Yang belum dibayar untuk Desember 2026 tidak akan dibayar/,
+      )
+      assert.doesNotMatch(page, /Suratnya sudah dilihat/)
 
-    await answer(second, 'terutang')
-    assert.deepEqual(await sumUp(), [0, 200, 400, 'gagal 1'])
-    await report([servant, 'dibayar', 200_000])
-    assert.deepEqual(await sumUp(), [200, 200, 400, 'gagal 1', 'lebih 1'])
-    assert.doesNotMatch(await desk.readOwnPage(servant), /tidak akan dibayar/)
-  })
+      const round = {
+        program: 'BPNT',
+        periode: MONTH,
+        sebab_susulan: 'dikeluarkan',
+        jumlah_susulan: 2,
+        keterangan_temuan,
+      }
+      await assert.rejects(
+        byTwo('penerima/decideSusulanBulk', { ...round, putusan_susulan: 'terutang' }),
+        /hanya_gugur/,
+      )
+      await byTwo('penerima/decideSusulanBulk', { ...round, putusan_susulan: 'gugur' })
+      assert.deepEqual(await sumUp(), [0, 0, 600])
+      await post('hendra', 'pembayaran/closeTahap', { program: 'BPNT', periode: MONTH })
+      const account = await ask('melati', 'GET', '/petugas/program/BPNT/laporan-nama.xlsx?tahun=2026')
+      assert.match(
+        JSON.stringify(await readSheets(account.rawPayload)),
+        /sisanya gugur.*Suratnya sudah dilihat/,
+      )
+
+      await answer(second, 'terutang')
+      assert.deepEqual(await sumUp(), [0, 200, 400, 'gagal 1'])
+      await report([servant, 'dibayar', 200_000])
+      assert.deepEqual(await sumUp(), [200, 200, 400, 'gagal 1', 'lebih 1'])
+      assert.doesNotMatch(await desk.readOwnPage(servant), /tidak akan dibayar/)
+    })
 }
 
 test('returned money is written off in bulk or in part, and an arrear ends with the last of its family', async (t) => {
@@ -353,11 +367,7 @@ test('a village can’t tell a dead man’s sealed wife from one who has moved',
   assert.deepEqual((await sumUp(program)).slice(0, 3), [0, 600, 0])
 })
 
-for (const [way, isAlone, hasList] of [
-  ['decided here', false, true],
-  ['recorded', true, true],
-  ['recorded, without a list', true, false],
-] as const)
+for (const [way, isAlone, hasList] of listInTurn(0, WAYS))
   test(`${way}: a lone death is counted at once, and her pages and findings say what became of her aid`, async (t) => {
     const { regency, add, decide, take, report, sumUp, read } = await createDesk(t, 'BPNT', isAlone)
     const [back, silent, paid] = [await add('Kembali'), await add('Senyap'), await add('Lunas')]

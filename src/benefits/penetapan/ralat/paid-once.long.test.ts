@@ -7,6 +7,7 @@ import { compareLedger } from '../../log/compare/compare-ledger.ts'
 import { createOffice, ELDER, listAmounts } from '../../../../test/support/aid/paying-office.ts'
 import { createPasangan, mergePasangan, unmergePasangan } from '../../../../test/support/records/pasangan.ts'
 import { reportDeath } from '../../../../test/support/records/kematian.ts'
+import { isInTurn } from '../../../../test/support/turns.ts'
 
 async function merge(regency: Regency, a = '', b = ''): Promise<string> {
   const pasangan_id = await createPasangan(regency, a, b)
@@ -30,53 +31,59 @@ async function sumAccounts(
 for (const isAlone of [false, true]) {
   const how = `${isAlone ? 'without' : 'with'} the ministry`
 
-  test(`one family with two records is owed a month once, until the merge is undone, ${how}`, async (t) => {
-    const office = await createOffice(t, 'BPNT', isAlone)
-    const { regency, add, decide, pay, take } = office
-    const lone = [await add('Ani'), await add('Anie')]
-    const parents = [await add('Bejo', { others: ['Cici'] }), await add('Dadang', { others: ['Cicih'] })]
-    const later = [await add('Eman'), await add('Emman')]
-    await decide('2027-01')
-    await pay()
-    const pair = await merge(regency, ...lone.map((one) => one.individu_id))
-    await merge(regency, ...parents.map((one) => one.others[0]?.individu_id))
-    assert.deepEqual(await sumAccounts(office, lone, '2027-01'), [200_000, 0, 200_000])
-    assert.deepEqual(
-      await sumAccounts(office, parents, '2027-01'),
-      [400_000, 0, 0],
-      'one member on two cards',
-    )
-    await unmergePasangan(regency, pair)
-    assert.deepEqual(await sumAccounts(office, lone, '2027-01'), [200_000, 0, 200_000], 'one officer’s word')
-    await decide('2027-02')
-    assert.deepEqual(await sumAccounts(office, lone, '2027-01'), [400_000, 0, 0])
+  if (isInTurn(0, Number(isAlone)))
+    test(`one family with two records is owed a month once, until the merge is undone, ${how}`, async (t) => {
+      const office = await createOffice(t, 'BPNT', isAlone)
+      const { regency, add, decide, pay, take } = office
+      const lone = [await add('Ani'), await add('Anie')]
+      const parents = [await add('Bejo', { others: ['Cici'] }), await add('Dadang', { others: ['Cicih'] })]
+      const later = [await add('Eman'), await add('Emman')]
+      await decide('2027-01')
+      await pay()
+      const pair = await merge(regency, ...lone.map((one) => one.individu_id))
+      await merge(regency, ...parents.map((one) => one.others[0]?.individu_id))
+      assert.deepEqual(await sumAccounts(office, lone, '2027-01'), [200_000, 0, 200_000])
+      assert.deepEqual(
+        await sumAccounts(office, parents, '2027-01'),
+        [400_000, 0, 0],
+        'one member on two cards',
+      )
+      await unmergePasangan(regency, pair)
+      assert.deepEqual(
+        await sumAccounts(office, lone, '2027-01'),
+        [200_000, 0, 200_000],
+        'one officer’s word',
+      )
+      await decide('2027-02')
+      assert.deepEqual(await sumAccounts(office, lone, '2027-01'), [400_000, 0, 0])
 
-    await merge(regency, ...later.map((one) => one.individu_id))
-    assert.equal(listAmounts(await take()).filter((row) => /^E.* 200000/.test(row)).length, 1)
-    assert.deepEqual(await sumAccounts(office, later, '2027-02'), [200_000, 200_000, 0])
-  })
+      await merge(regency, ...later.map((one) => one.individu_id))
+      assert.equal(listAmounts(await take()).filter((row) => /^E.* 200000/.test(row)).length, 1)
+      assert.deepEqual(await sumAccounts(office, later, '2027-02'), [200_000, 200_000, 0])
+    })
 
-  test(`a bride is owed the quarter that a groom without aid got, and he keeps no place, ${how}`, async (t) => {
-    const { regency, add, decide, take, pay, marry, undo } = await createOffice(t, 'PKH', isAlone)
-    const bride = await add('Nenek', { head: ELDER })
-    const groom = await createFamily(regency, 'Bejo', DESA, {})
-    await listCitizen(regency, groom.individu_id, '2026-10')
-    const [quarter, month] = isAlone ? ['', ''] : [600_000, 200_000]
-    await decide('2026-12')
-    await take()
-    const wedding = await marry(bride, groom)
-    await decide('2027-01')
-    assert.deepEqual(listAmounts(await take()), [`Bejo ${quarter}`])
-    await undo(bride, wedding)
-    await decide('2027-02')
-    assert.deepEqual(listAmounts(await take()), ['Nenek 0'])
-    const arrears = isAlone ? listAmounts(await take('susulan')) : await pay('susulan')
-    assert.deepEqual(arrears, Array(3).fill(`Nenek ${month}`))
-    await decide('2027-03')
-    assert.deepEqual(listAmounts(await take()), ['Nenek 0'])
-    await decide('2027-04')
-    assert.deepEqual(listAmounts(await take('perubahan')), [`Nenek ${quarter}`])
-  })
+  if (isInTurn(1, Number(isAlone)))
+    test(`a bride is owed the quarter that a groom without aid got, and he keeps no place, ${how}`, async (t) => {
+      const { regency, add, decide, take, pay, marry, undo } = await createOffice(t, 'PKH', isAlone)
+      const bride = await add('Nenek', { head: ELDER })
+      const groom = await createFamily(regency, 'Bejo', DESA, {})
+      await listCitizen(regency, groom.individu_id, '2026-10')
+      const [quarter, month] = isAlone ? ['', ''] : [600_000, 200_000]
+      await decide('2026-12')
+      await take()
+      const wedding = await marry(bride, groom)
+      await decide('2027-01')
+      assert.deepEqual(listAmounts(await take()), [`Bejo ${quarter}`])
+      await undo(bride, wedding)
+      await decide('2027-02')
+      assert.deepEqual(listAmounts(await take()), ['Nenek 0'])
+      const arrears = isAlone ? listAmounts(await take('susulan')) : await pay('susulan')
+      assert.deepEqual(arrears, Array(3).fill(`Nenek ${month}`))
+      await decide('2027-03')
+      assert.deepEqual(listAmounts(await take()), ['Nenek 0'])
+      await decide('2027-04')
+      assert.deepEqual(listAmounts(await take('perubahan')), [`Nenek ${quarter}`])
+    })
 }
 
 test('a member with two records has one component', async (t) => {

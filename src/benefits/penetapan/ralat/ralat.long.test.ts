@@ -10,8 +10,9 @@ import { act, DESA, listCitizen } from '../../../../test/support/regency.ts'
 import { compareLedger } from '../../log/compare/compare-ledger.ts'
 import { publishProgram } from '../../program/publish/publish-program.ts'
 import { bukti, createOffice, ELDER, listAmounts } from '../../../../test/support/aid/paying-office.ts'
+import { listInTurn } from '../../../../test/support/turns.ts'
 
-for (const isAlone of [false, true])
+for (const isAlone of listInTurn(0, [false, true]))
   test(`food aid follows a late death and an undone marriage, ${isAlone ? 'without' : 'with'} the ministry`, async (t) => {
     const { regency, post, add, decide, pay, take, marry, undo, account } = await createOffice(
       t,
@@ -213,7 +214,7 @@ test('a flat rate that is corrected after the order is owed its difference once'
   assert.deepEqual(listAmounts(await take('perubahan')), ['Ani 250000'])
 })
 
-for (const isAlone of [false, true])
+for (const isAlone of listInTurn(1, [false, true]))
   test(`a bride gets back what a groom collected, and a sealed mover has a place, ${isAlone ? 'without' : 'with'} the ministry`, async (t) => {
     const { regency, post, add, decide, take, marry, undo, move, readElsewhere } = await createOffice(
       t,

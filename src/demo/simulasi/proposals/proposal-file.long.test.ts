@@ -13,6 +13,7 @@ import { checkUsulanFile } from '../../../../test/support/files/check-usulan-fil
 import type { Kode } from '../../../intake/impor/read/values/codes.ts'
 import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
 import { generatePopulation } from '../population/generate-populasi.ts'
+import { isInTurn } from '../../../../test/support/turns.ts'
 
 const families = [...generatePopulation({ kode_kabkota: '3201', keluarga: 3000, seed: 7 })]
 const dir = mkdtempSync(join(tmpdir(), 'usulan-'))
@@ -82,9 +83,9 @@ test('without added faults, only errors of the register itself are found: mother
   assert.ok((per_kode.A15 ?? 0) / jumlah < 0.03)
 })
 
-for (const separator of [',', ';'] as const) {
+for (const [turn, separator] of ([',', ';'] as const).entries()) {
   test(`each fault gets its code, with ${separator} between the cells`, async () => {
-    for (const kode of Object.keys(ERRORS)) {
+    for (const kode of Object.keys(ERRORS).filter((_, n) => isInTurn(n, turn))) {
       const { per_kode } = await check({ galat: 0.2, kode: [kode], separator }, families.slice(0, 600))
       assert.ok((per_kode[kode as Kode] ?? 0) > 3, `${kode}: ${JSON.stringify(per_kode)}`)
     }

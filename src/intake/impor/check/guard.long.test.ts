@@ -15,6 +15,8 @@ import {
 import { actor } from '../../../../test/support/regency.ts'
 import { runAct } from '../../../platform/audit/act.ts'
 import { eraseIndividu } from '../../../records/individu/erasure/erase-individu.ts'
+import { listInTurn } from '../../../../test/support/turns.ts'
+import { listPairwise } from '../../../../test/support/pairwise.ts'
 
 const desk = await createDesk()
 after(() => desk.close())
@@ -138,7 +140,7 @@ test('a family number that is no card joins families without a card, and PKH is 
 })
 
 test('numbers that restart on each sheet or within one, and those of another file, join no strangers', async () => {
-  for (const door of DOORS) {
+  for (const door of listInTurn(0, DOORS)) {
     const families = inventFamilies(5)
     const numbered = (...numbers: [number, string][]) =>
       tableOf(
@@ -176,7 +178,7 @@ test('a heading that may mean either joins families without relations, and its n
 })
 
 test('a number is found by its cells; the file sent again with a baby makes no second family', async () => {
-  for (const door of DOORS) {
+  for (const door of listInTurn(1, DOORS)) {
     const families = inventFamilies()
     const rows = families.flatMap((family, n) =>
       family.map((one) => ({ ...withoutCard(one), Kelompok: `K-${n}` })),
@@ -193,7 +195,7 @@ test('a number is found by its cells; the file sent again with a baby makes no s
 })
 
 test('a head who waited joins his numbered family later; a secret mother’s child is sealed with her', async () => {
-  for (const door of DOORS) {
+  for (const door of listInTurn(0, DOORS)) {
     const [family = [], hidden = []] = inventFamilies()
     const rows = [
       ...family.map((one, n) => ({
@@ -390,13 +392,12 @@ test('a wife and child without a card follow their head, and get a task if a pro
         `select from anomali where kode = 'A10' union all select from anomali_individu where 'A10' = any (kode)`,
       )
     ).rowCount ?? 0
-  for (const door of ['usulan', 'register'] as const)
-    for (const send of [desk.send, desk.sendApi]) {
-      const [people, before] = [inventFamilies(1).flat().map(withoutCard), await countTasks()]
-      const isAlone = send === desk.sendApi
-      await send(door, csvOf(tableOf(people)), { jawaban: isAlone ? { tanpa_kk: 'sendiri' } : {} })
-      assert.deepEqual([(await storedOf(people)).length, await countTasks()], [3, before + (isAlone ? 2 : 0)])
-    }
+  for (const [door, send] of listPairwise(0, ['usulan', 'register'] as const, [desk.send, desk.sendApi])) {
+    const [people, before] = [inventFamilies(1).flat().map(withoutCard), await countTasks()]
+    const isAlone = send === desk.sendApi
+    await send(door, csvOf(tableOf(people)), { jawaban: isAlone ? { tanpa_kk: 'sendiri' } : {} })
+    assert.deepEqual([(await storedOf(people)).length, await countTasks()], [3, before + (isAlone ? 2 : 0)])
+  }
 })
 
 test('every row of the result has as many cells as its head, and an erased person’s row is empty', async () => {

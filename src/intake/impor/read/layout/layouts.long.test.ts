@@ -9,6 +9,7 @@ import {
   tableOf,
   xlsxOf,
 } from '../../../../../test/support/aid/invented-lists.ts'
+import { isInTurn } from '../../../../../test/support/turns.ts'
 
 /** Each file goes into one register and its clean twin into the other. */
 const [desk, twins] = [await createDesk(), await createDesk()]
@@ -120,110 +121,115 @@ test('an operator of another village stores nobody: not by a column, a code unde
 
 const dayFirst = ({ tanggal_lahir }: Member) => tanggal_lahir.split('-').toReversed().join('/')
 
-for (const door of ['usulan', 'register'] as const) {
-  test(`${door}: sheets with other columns in another order, one without a head, a summary, and a hidden one`, async () => {
-    const [one = [], two = [], three = [], old = []] = inventFamilies(4)
-    const turned = tableOf(two.map(({ no_kk, ...rest }) => ({ 'Nomor KK': no_kk, ...rest }))).map((row) =>
-      row.toReversed(),
-    )
-    const sheets = {
-      Rekap: [
-        ['Dusun', 'RT', 'Jumlah KK'],
-        ['Satu', '1', 3],
-      ],
-      'RW 1': [['DAFTAR WARGA'], ...tableOf(one)],
-      'RW 2': turned,
-      Lanjutan: tableOf(three).slice(1),
-      Lama: tableOf(old),
-    }
-    const file = await xlsxOf(sheets, (all) => Object.assign(all[4] ?? {}, { state: 'hidden' }))
-    const text = await assertAs(csvOf(tableOf([...one, ...two, ...three])), door, file)
-    assert.match(text, /"Rekap" tidak dibaca[\s\S]*tersembunyi "Lama" tidak dibaca \(4 baris/)
-  })
-
-  test(`${door}: a printed list with a merged head, marks for the sex, place and date, RT/RW, and merged families`, async () => {
-    const people = inventFamilies().flat()
-    const rows = [
-      ['PEMERINTAH KABUPATEN BANDUNG'],
-      ['Alamat : Jalan Kantor Desa 1'],
-      ['Desa', ':', 'CILEUNYIWETAN'],
-      [
-        'NO',
-        'NOMOR',
-        null,
-        'NAMA',
-        'JENIS KELAMIN',
-        null,
-        'TEMPAT/TGL. LAHIR',
-        'SHDK',
-        'STATUS',
-        'NAMA ORANG TUA',
-        null,
-        'ALAMAT',
-        null,
-      ],
-      [null, 'KK', 'NIK', null, 'L', 'P', null, null, null, 'AYAH', 'IBU', 'JALAN', 'RT/RW'],
-      Array.from({ length: 13 }, (_, n) => n + 1),
-      ...people.map((one, n) => [
-        n + 1,
-        one.no_kk,
-        one.nik,
-        one.nama_lengkap,
-        one.jenis_kelamin === 'L' ? '√' : null,
-        one.jenis_kelamin === 'P' ? '√' : '-',
-        `Bandung / ${dayFirst(one)}`,
-        one.hubungan_keluarga,
-        one.status_kawin,
-        'Sanusi',
-        one.nama_ibu_kandung,
-        n % 3 === 0 ? one.alamat : '"',
-        '004/002',
-      ]),
-      ['JUMLAH', null, null, null, 4, 2],
-      [null, null, null, 'Kepala Desa'],
-      [null, null, null, 'Asmara Rekaan'],
-    ]
-    const merges = 'A1:M1 A4:A5 B4:C4 D4:D5 E4:F4 G4:G5 H4:H5 I4:I5 J4:K4 L4:M4 B7:B9 B10:B12 A13:D13'
-    const file = await xlsxOf({ Data: rows }, ([sheet]) => {
-      for (const range of merges.split(' ')) sheet?.mergeCells(range)
+for (const [turn, door] of (['usulan', 'register'] as const).entries()) {
+  if (isInTurn(0, turn))
+    test(`${door}: sheets with other columns in another order, one without a head, a summary, and a hidden one`, async () => {
+      const [one = [], two = [], three = [], old = []] = inventFamilies(4)
+      const turned = tableOf(two.map(({ no_kk, ...rest }) => ({ 'Nomor KK': no_kk, ...rest }))).map((row) =>
+        row.toReversed(),
+      )
+      const sheets = {
+        Rekap: [
+          ['Dusun', 'RT', 'Jumlah KK'],
+          ['Satu', '1', 3],
+        ],
+        'RW 1': [['DAFTAR WARGA'], ...tableOf(one)],
+        'RW 2': turned,
+        Lanjutan: tableOf(three).slice(1),
+        Lama: tableOf(old),
+      }
+      const file = await xlsxOf(sheets, (all) => Object.assign(all[4] ?? {}, { state: 'hidden' }))
+      const text = await assertAs(csvOf(tableOf([...one, ...two, ...three])), door, file)
+      assert.match(text, /"Rekap" tidak dibaca[\s\S]*tersembunyi "Lama" tidak dibaca \(4 baris/)
     })
-    await assertAs(csvOf(tableOf(people)), door, file)
-  })
 
-  test(`${door}: a family card for each family, each with its labels and its own head`, async () => {
-    const families = inventFamilies(3)
-    const rows = families.flatMap((family) => [
-      ['No. Kartu Keluarga', family[0]?.no_kk ?? ''],
-      ['Nama Kepala Keluarga', ':', family[0]?.nama_lengkap ?? '', 'Desa/Kelurahan', ':', 'Cileunyi Wetan'],
-      [`Alamat: ${family[0]?.alamat}  RT/RW: 004/002`],
-      ...tableOf(family.map(({ no_kk: _kk, alamat: _a, rt: _t, rw: _w, kode_desa: _d, ...own }) => own)),
-      [],
-    ])
-    await assertAs(csvOf(tableOf(families.flat())), door, await xlsxOf({ KK: rows }))
-  })
+  if (isInTurn(1, turn))
+    test(`${door}: a printed list with a merged head, marks for the sex, place and date, RT/RW, and merged families`, async () => {
+      const people = inventFamilies().flat()
+      const rows = [
+        ['PEMERINTAH KABUPATEN BANDUNG'],
+        ['Alamat : Jalan Kantor Desa 1'],
+        ['Desa', ':', 'CILEUNYIWETAN'],
+        [
+          'NO',
+          'NOMOR',
+          null,
+          'NAMA',
+          'JENIS KELAMIN',
+          null,
+          'TEMPAT/TGL. LAHIR',
+          'SHDK',
+          'STATUS',
+          'NAMA ORANG TUA',
+          null,
+          'ALAMAT',
+          null,
+        ],
+        [null, 'KK', 'NIK', null, 'L', 'P', null, null, null, 'AYAH', 'IBU', 'JALAN', 'RT/RW'],
+        Array.from({ length: 13 }, (_, n) => n + 1),
+        ...people.map((one, n) => [
+          n + 1,
+          one.no_kk,
+          one.nik,
+          one.nama_lengkap,
+          one.jenis_kelamin === 'L' ? '√' : null,
+          one.jenis_kelamin === 'P' ? '√' : '-',
+          `Bandung / ${dayFirst(one)}`,
+          one.hubungan_keluarga,
+          one.status_kawin,
+          'Sanusi',
+          one.nama_ibu_kandung,
+          n % 3 === 0 ? one.alamat : '"',
+          '004/002',
+        ]),
+        ['JUMLAH', null, null, null, 4, 2],
+        [null, null, null, 'Kepala Desa'],
+        [null, null, null, 'Asmara Rekaan'],
+      ]
+      const merges = 'A1:M1 A4:A5 B4:C4 D4:D5 E4:F4 G4:G5 H4:H5 I4:I5 J4:K4 L4:M4 B7:B9 B10:B12 A13:D13'
+      const file = await xlsxOf({ Data: rows }, ([sheet]) => {
+        for (const range of merges.split(' ')) sheet?.mergeCells(range)
+      })
+      await assertAs(csvOf(tableOf(people)), door, file)
+    })
 
-  test(`${door}: card, address and village on the head's row only; a head without a card is not of the family above`, async () => {
-    const [one = [], two = [], three = []] = inventFamilies(3)
-    const people = [...one, ...two.map((person) => ({ ...person, no_kk: '' })), ...three]
-    const short = people.map((person, n) =>
-      n % 3 === 0 ? person : { ...person, no_kk: '', alamat: '', rt: '', rw: '', kode_desa: '' },
-    )
-    await assertAs(csvOf(tableOf(people)), door, csvOf(tableOf(short)))
-  })
+  if (isInTurn(2, turn))
+    test(`${door}: a family card for each family, each with its labels and its own head`, async () => {
+      const families = inventFamilies(3)
+      const rows = families.flatMap((family) => [
+        ['No. Kartu Keluarga', family[0]?.no_kk ?? ''],
+        ['Nama Kepala Keluarga', ':', family[0]?.nama_lengkap ?? '', 'Desa/Kelurahan', ':', 'Cileunyi Wetan'],
+        [`Alamat: ${family[0]?.alamat}  RT/RW: 004/002`],
+        ...tableOf(family.map(({ no_kk: _kk, alamat: _a, rt: _t, rw: _w, kode_desa: _d, ...own }) => own)),
+        [],
+      ])
+      await assertAs(csvOf(tableOf(families.flat())), door, await xlsxOf({ KK: rows }))
+    })
 
-  test(`${door}: a card number on a row of its own, and a month first beside the place`, async () => {
-    const families = inventFamilies()
-    const joined = ({ tempat_lahir, tanggal_lahir, ...rest }: Member) => {
-      const [year, month, day] = tanggal_lahir.split('-')
-      return { ...rest, no_kk: '', TTL: `${tempat_lahir}, ${month}/${day}/${year}` }
-    }
-    const [head = []] = tableOf(families.flat().map(joined))
-    const rows = families.flatMap((family) => [
-      [family[0]?.no_kk ?? ''],
-      ...tableOf(family.map(joined)).slice(1),
-    ])
-    await assertAs(csvOf(tableOf(families.flat())), door, csvOf([head, ...rows]))
-  })
+  if (isInTurn(3, turn))
+    test(`${door}: card, address and village on the head's row only; a head without a card is not of the family above`, async () => {
+      const [one = [], two = [], three = []] = inventFamilies(3)
+      const people = [...one, ...two.map((person) => ({ ...person, no_kk: '' })), ...three]
+      const short = people.map((person, n) =>
+        n % 3 === 0 ? person : { ...person, no_kk: '', alamat: '', rt: '', rw: '', kode_desa: '' },
+      )
+      await assertAs(csvOf(tableOf(people)), door, csvOf(tableOf(short)))
+    })
+
+  if (isInTurn(4, turn))
+    test(`${door}: a card number on a row of its own, and a month first beside the place`, async () => {
+      const families = inventFamilies()
+      const joined = ({ tempat_lahir, tanggal_lahir, ...rest }: Member) => {
+        const [year, month, day] = tanggal_lahir.split('-')
+        return { ...rest, no_kk: '', TTL: `${tempat_lahir}, ${month}/${day}/${year}` }
+      }
+      const [head = []] = tableOf(families.flat().map(joined))
+      const rows = families.flatMap((family) => [
+        [family[0]?.no_kk ?? ''],
+        ...tableOf(family.map(joined)).slice(1),
+      ])
+      await assertAs(csvOf(tableOf(families.flat())), door, csvOf([head, ...rows]))
+    })
 }
 
 test('one person without a card number in a list that gives it on every row is nobody’s relative', async () => {

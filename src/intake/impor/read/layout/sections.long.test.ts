@@ -15,6 +15,7 @@ import { findAccount } from '../../account/account-store.ts'
 import { getImpor } from '../../store/impor-store.ts'
 import { footnoteOf } from '../../../../core/table/table-footnotes.ts'
 import { programParameter } from '../values/received-programs.ts'
+import { listInTurn } from '../../../../../test/support/turns.ts'
 
 const desk = await createDesk()
 after(() => desk.close())
@@ -352,7 +353,7 @@ function listBeside(groups: string, head: string) {
   return { people, file: csvOf([groups.split(';'), head.split(';'), ...rows]) }
 }
 
-for (const [groups, head] of [
+const HEADS_BESIDE = [
   ['Data Warga;;Penanggung Jawab', 'NIK;Nama;nama;pekerjaan;disabilitas'],
   [';;Penjamin', 'NIK;Nama;pekerjaan;nama'],
   [';;Penjamin', 'NIK;Nama;nama;no hp'],
@@ -365,9 +366,11 @@ for (const [groups, head] of [
   [';DATA WALI', 'Nama;NIK;Pekerjaan'],
   ['', 'Nama;NIK;Nama;Pekerjaan'],
   ['', 'NIK;Nama;Nama KK;Pekerjaan'],
-] as const)
+] as const
+
+for (const [n, [groups, head]] of HEADS_BESIDE.entries())
   test(`"${groups}" over "${head}": a person gets only their own columns`, async () => {
-    for (const send of [desk.send, desk.sendPage]) {
+    for (const send of listInTurn(n, [desk.send, desk.sendPage])) {
       const { people, file } = listBeside(groups, head)
       const { text } = await send('register', file, { jawaban: { ...VILLAGE, nik_lain: 'lewati' } })
       const [one] = await storedOf(people)
