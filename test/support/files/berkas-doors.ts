@@ -66,6 +66,7 @@ export function openDoors(testDb: TestDatabase, deps: ImporDeps) {
   const door = { request, finish }
   return {
     ...door,
+    sendForm: (sender: Actor, upload: Upload) => sendForm(door, sender, upload),
     sendPage: (sender: Actor, upload: Upload) => sendPage(door, sender, upload),
     /** `answer`: to the upload. `tahap`: where the import ends. */
     async sendApi(sender: Actor, { bytes, purpose, jawaban, headers }: Upload) {
@@ -92,6 +93,17 @@ interface Door {
   finish(sender: Actor, impor_id: string): Promise<string>
 }
 
+/** Sends the form with the file, and returns its import's id. */
+async function sendForm({ request }: Door, sender: Actor, { name, bytes, purpose }: Upload): Promise<string> {
+  const [before = '', behind = ''] = fileForm(name, '\0', purpose).split('\0')
+  const payload = Buffer.concat([Buffer.from(before), bytes, Buffer.from(behind)])
+  const sent = await request(sender, '/petugas/impor', {
+    type: 'multipart/form-data; boundary=--batas',
+    payload,
+  })
+  return /[0-9a-f-]{36}/.exec(String(sent.headers.location))?.[0] ?? assert.fail(sent.body)
+}
+
 /** The preview comes once before the check, and again after it for a long file. */
 const PREVIEWS = 2
 
@@ -99,14 +111,10 @@ const PREVIEWS = 2
  * `preview`: the text of the first preview, '' when there was none; `asked`: those of its `fields` without a default.
  * `doubted`: the unread values that it asked about. They are confirmed first, unless `jawaban` has `periksa.isi`. `open`: those that held the file in the end. `text`: the last page.
  */
-async function sendPage({ request, finish }: Door, sender: Actor, { name, bytes, purpose, jawaban }: Upload) {
-  const [before = '', behind = ''] = fileForm(name, '\0', purpose).split('\0')
-  const payload = Buffer.concat([Buffer.from(before), bytes, Buffer.from(behind)])
-  const sent = await request(sender, '/petugas/impor', {
-    type: 'multipart/form-data; boundary=--batas',
-    payload,
-  })
-  const impor_id = /[0-9a-f-]{36}/.exec(String(sent.headers.location))?.[0] ?? assert.fail(sent.body)
+async function sendPage(door: Door, sender: Actor, upload: Upload) {
+  const { request, finish } = door
+  const { jawaban } = upload
+  const impor_id = await sendForm(door, sender, upload)
   const at = `/petugas/impor/${impor_id}`
   let tahap = await finish(sender, impor_id)
   let [first, refused, doubted] = ['', '', '']

@@ -121,6 +121,10 @@ export async function createDesk(given?: TestDatabase, keystore = createKeystore
   async function sendPage(door: Door, sent: Sent, sending: Sending = {}) {
     return doors.sendPage(await senderOf(door, sending), await uploadOf(door, sent, sending))
   }
+  /** Sends a file through its page, and answers nothing. Returns its import's id. */
+  async function sendForm(door: Door, sent: Sent, sending: Sending = {}) {
+    return doors.sendForm(await senderOf(door, sending), await uploadOf(door, sent, sending))
+  }
   /** Sends a file to the API, with the answers as parameters. */
   async function sendApi(door: Door, sent: Sent, sending: Sending = {}) {
     return doors.sendApi(await senderOf(door, sending), await uploadOf(door, sent, sending))
@@ -135,6 +139,7 @@ export async function createDesk(given?: TestDatabase, keystore = createKeystore
     deps,
     officer,
     send,
+    sendForm,
     sendPage,
     sendApi,
     doors,

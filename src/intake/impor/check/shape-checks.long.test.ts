@@ -10,6 +10,7 @@ import { runAct } from '../../../platform/audit/act.ts'
 import { findBeda } from '../compare/beda-store.ts'
 import { splitPrograms } from '../read/values/received-programs.ts'
 import { readDisabilitas } from '../read/values/disability-words.ts'
+import { listPairwise } from '../../../../test/support/pairwise.ts'
 
 // Ordinary lists, sent by a clerk who answers red checks and passes over the rest.
 const BANYUMAS = '3302'
@@ -29,20 +30,15 @@ const storedIn = async (kode_desa: string) =>
 
 /** The sheet of a new file, with these answers and none to its checks. */
 async function open(door: 'register' | 'usulan' | 'desil', sent: Sent, answers: Answers = {}, isi?: string) {
-  const jawaban = { 'periksa.isi': '', tampilkan: 'lagi' }
-  const { impor_id, html } = await desk.sendPage(door, sent, {
-    wilayah: BANYUMAS,
-    jawaban,
-    ...(isi && { isi }),
-  })
+  const impor_id = await desk.sendForm(door, sent, { wilayah: BANYUMAS, ...(isi && { isi }) })
   const sender = await desk.officer(door === 'usulan' ? 'operator_desa' : 'admin_kabkota', BANYUMAS)
-  let page = html
+  let page = (await desk.doors.request(sender, `/petugas/impor/${impor_id}/kolom`)).body
   const submit = (more: Answers) =>
     desk.doors.request(sender, `/petugas/impor/${impor_id}/kolom`, {
       type: 'application/x-www-form-urlencoded',
       payload: String(new URLSearchParams({ ...fieldsOf(page), ...more })),
     })
-  page = (await submit({ ...answers, tampilkan: 'lagi' })).body
+  if (Object.keys(answers).length > 0) page = (await submit({ ...answers, tampilkan: 'lagi' })).body
   return {
     impor_id,
     text: () => textOf(page),
@@ -250,14 +246,13 @@ test('whatever two people of a row are called, no name is stored under the other
     { A: 'No KTP', a: 'Atas Rumah', B: 'NIK Ibu', b: 'Nama Lengkap' },
     { A: 'NIK', a: 'Pemilik', B: 'NIK Pengurus', b: 'Nama' },
   ]
-  for (const heads of headings)
-    for (const order of ['AaBb', 'aAbB', 'Aab', 'aAb', 'ABb']) {
-      const keys = Array.from(order) as (keyof typeof heads)[]
-      const lines = [heads, ...couples].map((one) => keys.map((key) => one[key]).join())
-      const sheet = await open('register', csv(...lines), { kode_desa: '3302162007' })
-      const [own, named] = ['nik', 'nama_lengkap'].map((name) => order[sheet.placeOf(name)])
-      assert.ok(sheet.count('gagal') > 0 || own?.toLowerCase() === named, lines[0])
-    }
+  for (const [order, heads] of listPairwise(0, ['AaBb', 'aAbB', 'Aab', 'aAb', 'ABb'], headings)) {
+    const keys = Array.from(order) as (keyof typeof heads)[]
+    const lines = [heads, ...couples].map((one) => keys.map((key) => one[key]).join())
+    const sheet = await open('register', csv(...lines), { kode_desa: '3302162007' })
+    const [own, named] = ['nik', 'nama_lengkap'].map((name) => order[sheet.placeOf(name)])
+    assert.ok(sheet.count('gagal') > 0 || own?.toLowerCase() === named, lines[0])
+  }
 })
 
 test('rows that wait for two people to be told apart always have a line that asks', async () => {

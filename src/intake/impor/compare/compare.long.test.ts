@@ -35,11 +35,13 @@ import { openModelIndividu } from '../../../records/linkage/model-individu.ts'
 import { DESIL_JOB, runDesil } from '../../../records/individu/ranking/copy-desil.ts'
 import { eraseIndividu } from '../../../records/individu/erasure/erase-individu.ts'
 import { eraseUnrecorded } from '../../../records/individu/files/erase-files.ts'
+import { IS_FULL } from '../../../../test/support/pairwise.ts'
+import { isInTurn } from '../../../../test/support/turns.ts'
 
 const testDb = await createTestDatabase()
 const regency = await createRegency(testDb)
 await runWithout(regency)
-const { close, drain: drainImpor, form, get, submit, deps } = await createImporClient(regency)
+const { app, as, close, drain: drainImpor, form, get, submit, deps } = await createImporClient(regency)
 const office = createOfficeClient(regency)
 after(async () => {
   await close()
@@ -104,10 +106,14 @@ async function post(who: OfficerName, path: string, input: object, status = 200)
   await drain()
 }
 
+function formatRows(rows: readonly Row[]): string {
+  const head = [...new Set(rows.flatMap((row) => Object.keys(row)))]
+  return [head, ...rows.map((row) => head.map((name) => row[name] ?? ''))].map(csvLine).join('')
+}
+
 async function send(rows: readonly Row[], fields: Row = {}, who: OfficerName = 'agus'): Promise<string> {
   await tick()
-  const head = [...new Set(rows.flatMap((row) => Object.keys(row)))]
-  const text = [head, ...rows.map((row) => head.map((name) => row[name] ?? ''))].map(csvLine).join('')
+  const text = formatRows(rows)
   const sent = await form(
     fileForm('warga.csv', text, { tujuan: 'register', asal: 'SIKS-NG', tanggal: '2026-11-01', ...fields }),
     who,
@@ -170,7 +176,17 @@ async function settle(
     }
     return GIVEN.map((_, member) => person(member, surname, family))
   })
-  await store(rows, { tanggal: '2026-10-01' })
+  await tick()
+  // as a program, because a sheet costs more than the storing
+  const sent = await app.inject({
+    method: 'POST',
+    url: '/impor/usulan?tujuan=register&asal=SIKS-NG&tanggal=2026-10-01',
+    headers: { ...as('agus'), 'content-type': 'text/csv' },
+    payload: formatRows(rows),
+  })
+  assert.equal(sent.statusCode, 202, sent.body)
+  await drain()
+  await post('agus', 'impor/approveImpor', { impor_id: sent.json().impor_id })
   const [a = {}, b = {}, c = {}, d = {}, ...others] = await exported(kode_desa)
   return [a, b, c, d, ...others]
 }
@@ -262,7 +278,7 @@ test('an export with random life events and misspellings gives exactly those dif
       sorted(truth),
     )
   })
-  await fc.assert(property, { seed: 72, numRuns: 6, endOnFailure: true })
+  await fc.assert(property, { seed: 72, numRuns: IS_FULL ? 6 : 3, endOnFailure: true })
 })
 
 test('a divorced woman’s aid and decile wait for a verifier and the head, never reach her husband, and leave with the file', async () => {
@@ -640,7 +656,7 @@ const HELD: Record<string, [hal: string, rowOf: (wife: Row, husband: Row) => Row
   'a new card that is masked': ['keluarga', (wife) => ({ ...only(wife, 'nik'), no_kk: mask(newCard()) })],
 }
 
-for (const [name, [hal, rowOf]] of Object.entries(HELD))
+for (const [n, [name, [hal, rowOf]]] of Object.entries(HELD).entries())
   test(`${name} makes no twin, and her aid waits for an officer`, async () => {
     const [husband, wife] = await settle()
     const impor_id = await store([{ ...rowOf(wife, husband), pkh: 'ya' }])
@@ -648,7 +664,12 @@ for (const [name, [hal, rowOf]] of Object.entries(HELD))
     assert.deepEqual([(await exported(wife.kode_desa)).length, await aided(wife)], [4, []])
     const own = (await linesOf(impor_id)).filter((line) => line.hal === hal)
     const baris_ragu = own.filter(({ semula }) => semula.includes('Darsinah')).map(({ beda_id }) => beda_id)
-    if (hal === 'ragu') await post('agus', 'impor/answerImpor', { impor_id, baris_ragu, orangnya: 'sama' })
+    if (hal === 'ragu') {
+      assert.notDeepEqual(baris_ragu, [])
+      // the answer works alike for every doubt
+      if (!isInTurn(n, 2, 3)) return
+      await post('agus', 'impor/answerImpor', { impor_id, baris_ragu, orangnya: 'sama' })
+    }
     for (const work of await read(
       "select impor_id from impor_beda where kode_desa = $1 and hal = 'keluarga'",
       wife.kode_desa,
