@@ -21,6 +21,7 @@ import { kodeOf } from './read/values/codes.ts'
 import { createImporFiles } from './store/impor-files.ts'
 import { findMasks, type Impor } from './store/impor-store.ts'
 import { type ImporInput, refusalOf, resumeImpor, runImpor, startImpor } from './run-impor.ts'
+import { IS_FULL } from '../../../test/support/pairwise.ts'
 
 const testDb = await createTestDatabase()
 const dir = await mkdtemp(join(tmpdir(), 'setara-impor-'))
@@ -303,31 +304,25 @@ test('an import that waits too long for a lock says so, and goes on by itself', 
 
 test('killed in the middle and started again: nothing is lost or stored twice', async () => {
   const path = join(dir, 'besar.csv')
-  await writeFile(path, bigFile(2_400))
+  // a batch has 2,000 rows
+  const [count, kills] = IS_FULL ? [7_200, [1, 2_100]] : [2_100, [1]]
+  await writeFile(path, bigFile(count / 3))
   const before = { usulan: await countOf('usulan'), audit: await countOf('audit') }
   const child = fileURLToPath(import.meta.resolve('./impor-for-test.ts'))
   const urls = JSON.stringify(roleUrls(testDb.url))
-  for (const killAt of [1, 2_100]) {
-    const running = spawn(
-      process.execPath,
-      [child, dir, path, tono.petugas_id ?? '', urls, JSON.stringify(MANY)],
-      {
-        stdio: ['ignore', 'pipe', 'inherit'],
-      },
-    )
-    for await (const chunk of running.stdout)
-      if (Number(String(chunk).trim().split('\n').at(-1)) >= killAt) break
-    running.kill('SIGKILL')
-    await once(running, 'exit')
+  for (const killAt of kills) {
+    const args = [child, dir, path, tono.petugas_id ?? '', urls, JSON.stringify(MANY), String(killAt)]
+    const running = spawn(process.execPath, args, { stdio: ['ignore', 'ignore', 'inherit'] })
+    assert.deepEqual(await once(running, 'exit'), [null, 'SIGKILL'])
   }
   const [middle] = await rows<{ kursor: number; jumlah_tersimpan: number }>(
     `select kursor, jumlah_tersimpan from impor where nama_berkas = 'besar.csv'`,
   )
   const stored = (await countOf('usulan')) - before.usulan
-  assert.ok(middle && middle.kursor > 0 && middle.kursor < 7_201, 'killed in the middle')
+  assert.ok(middle && middle.kursor > 0 && middle.kursor <= count, 'killed in the middle')
   assert.equal(stored, middle.jumlah_tersimpan)
   const impor = await runImpor(deps, tono, { chunks: readChunks(path), nama_berkas: 'besar.csv', ...MANY })
-  assert.deepEqual([impor.tahap, impor.jumlah, impor.kursor], ['selesai', 7_200, 7_201])
+  assert.deepEqual([impor.tahap, impor.jumlah, impor.kursor], ['selesai', count, count + 1])
   assert.equal((await countOf('usulan')) - before.usulan, impor.jumlah_tersimpan)
   assert.equal((await countOf('audit')) - before.audit, impor.jumlah_tersimpan + 1)
   const twice = await rows(

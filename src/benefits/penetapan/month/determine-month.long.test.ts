@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { createHash } from 'node:crypto'
-import { after, test } from 'node:test'
+import { after, afterEach, test } from 'node:test'
 import { createCase, readCase } from '../../../../test/support/cases.ts'
 import { createTestDatabase } from '../../../../test/support/database.ts'
 import {
@@ -31,6 +31,10 @@ const KELUARGA = [
 const perkaraOf = (nama: string) => uuidFrom('usulan', nama)
 
 const opened: Regency[] = []
+// the first serves all tests; the next test can have another's database, with its plans
+afterEach(async () => {
+  for (const regency of opened.splice(1)) await regency.testDb.close()
+})
 after(() => Promise.all(opened.map((regency) => regency.testDb.close())))
 
 /** Seven families whose cases have passed: five ask to be listed, two ask for Sembako; there are two places. */

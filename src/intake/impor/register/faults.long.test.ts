@@ -4,7 +4,7 @@ import { once } from 'node:events'
 import { cp, mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { after, test } from 'node:test'
+import { after, afterEach, test } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import { createTestDatabase, type TestDatabase } from '../../../../test/support/database.ts'
@@ -24,19 +24,26 @@ import { type Impor, lockImpor } from '../store/impor-store.ts'
 import { refusalOf, resumeImpor, runImpor } from '../run-impor.ts'
 import { approveImpor } from './approve-impor.ts'
 import { GO_ON } from '../../../../test/support/files/berkas.ts'
+import { IS_FULL } from '../../../../test/support/pairwise.ts'
 
 const wilayah = loadWilayah()
 const dir = await mkdtemp(join(tmpdir(), 'setara-register-'))
 const keystore = openKeystore(join(dir, 'kunci'))
 const open: TestDatabase[] = []
+// the first serves all tests; the next test can have another's database, with its plans
+afterEach(async () => {
+  for (const one of open.splice(1)) await one.close()
+})
 after(async () => {
   for (const one of open) await one.close()
   await rm(dir, { recursive: true })
 })
 
 const REGISTER = { tujuan: 'register', asal: 'SIKS-NG', tanggal: '2026-11-21' } as const
+/** A batch has 2,000 rows. These families fill three, or else two, and a process is killed after each but the last. */
+const [FAMILIES, KILLS] = IS_FULL ? [1_800, [1, 2_100]] : [900, [1]]
 /** Without families in which somebody resembles a person before, or has their NIK: whether those are one, an officer must say. */
-const WHOLE = [...registerFile(1_800)].filter(isUnlike())
+const WHOLE = [...registerFile(FAMILIES)].filter(isUnlike())
 let files = 0
 
 function isUnlike(): (family: string, n: number) => boolean {
@@ -57,7 +64,7 @@ function isUnlike(): (family: string, n: number) => boolean {
 async function openRegister() {
   const testDb = await createTestDatabase()
   open.push(testDb)
-  const berkas = join(dir, `berkas-${open.length}`)
+  const berkas = join(dir, `berkas-${(files += 1)}`)
   const deps = { db: testDb.db, keystore, wilayah, files: createImporFiles(testDb.db) }
   // the same keys, so that numbers can be compared
   await cp(join(dir, 'kunci'), join(berkas, 'kunci'), { recursive: true })
@@ -106,7 +113,7 @@ const stored = await inOneGo.store(inOneGo.agus, await inOneGo.check(inOneGo.agu
 assert.equal(stored.jumlah, stored.jumlah_tersimpan + stored.jumlah_diperbarui + stored.jumlah_ditolak)
 const everybody = await inOneGo.read(PEOPLE)
 
-test('killed in the middle of checking and twice while storing, then started again: the same people as in one go, and no plain text on the disk', async () => {
+test('killed in the middle of checking and while storing, then started again: the same people as in one go, and no plain text on the disk', async () => {
   const register = await openRegister()
   const { agus, approve, berkas, deps, read, testDb } = register
   const path = join(dir, 'besar.csv')
@@ -133,7 +140,7 @@ test('killed in the middle of checking and twice while storing, then started aga
   const [checked] = await read('select * from impor')
   assert.equal(checked?.tahap, 'ditinjau')
   await approve(agus, checked)
-  for (const killAt of [1, 2_100]) assert.deepEqual(await once(start(killAt), 'exit'), [null, 'SIGKILL'])
+  for (const killAt of KILLS) assert.deepEqual(await once(start(killAt), 'exit'), [null, 'SIGKILL'])
   // in one statement: the server may still be finishing what the killed process had sent
   const [middle] = await read(
     'select kursor, jumlah_tersimpan, (select count(*)::int from individu) as orang from impor',
@@ -152,7 +159,7 @@ test('the same file again, by the same officer or by another, adds nobody and ch
   const { agus, wati, check, store, read } = inOneGo
   assert.equal((await check(agus, WHOLE.join(''))).tahap, 'selesai')
   const again = await store(wati, await check(wati, WHOLE.join('')))
-  assert.deepEqual([again.jumlah_tersimpan, again.jumlah_diperbarui > 2_500], [0, true])
+  assert.deepEqual([again.jumlah_tersimpan, again.jumlah_diperbarui > FAMILIES * 1.4], [0, true])
   assert.deepEqual(await read(PEOPLE), everybody)
 })
 
@@ -185,12 +192,12 @@ test('a file that was cut off is refused with its last row, however its cells ar
 test('a file whose second half is lost or broken: holes are refused; rows that say nothing are told before anything is stored, and left out', async () => {
   const register = await openRegister()
   const { agus, check, store } = register
-  const half = WHOLE.slice(0, 900).join('')
+  const half = WHOLE.slice(0, FAMILIES / 2).join('')
   const hole = Buffer.concat([Buffer.from(half), Buffer.alloc(100_000)])
   const refused = refusalOf(await check(agus, hole))
   assert.deepEqual([refused?.alasan, refused?.baris], ['berlubang', half.split('\n').length])
   // the columns have slipped to the right
-  const rest = WHOLE.slice(900).join('')
+  const rest = WHOLE.slice(FAMILIES / 2).join('')
   const slipped = await check(agus, half + rest.replaceAll(/^/gm, '"",').replace(/"",$/, ''), {
     jawaban: GO_ON,
   })
