@@ -9,6 +9,7 @@ import { uuidFrom } from '../../src/platform/lib/uuid.ts'
 import { createTestDatabase } from '../support/database.ts'
 import { objectTo } from '../support/citizen/sanggahan.ts'
 import { act, actor, createRegency, createCitizen } from '../support/regency.ts'
+import { IS_FULL } from '../support/pairwise.ts'
 
 // A threat of SECURITY.md: powerful people in a village exclude opponents with many objections.
 const testDb = await createTestDatabase()
@@ -58,10 +59,11 @@ async function isWarned(nama: string): Promise<boolean> {
   })
 }
 
-test('threat 1: 500 objections by 60 accounts against 20 people change nobody’s status, and every officer gets a warning', async () => {
+test('threat 1: hundreds of objections by 60 accounts against 20 people change nobody’s status, and every officer gets a warning', async () => {
   const before = await snapshot()
   let taken = 0
-  for (let at = 0; at < 500; at++) if (await object(at, TARGETS[at % 20] ?? '', at % 60)) taken += 1
+  for (let at = 0; at < (IS_FULL ? 500 : 240); at++)
+    if (await object(at, TARGETS[at % 20] ?? '', at % 60)) taken += 1
   assert.equal(taken, 180, 'three each, whoever they are about')
   await continueSanggahan(regency.setara, actor('sistem'))
   assert.deepEqual(await snapshot(), before)

@@ -5,11 +5,12 @@ import { orang } from '../support/people.ts'
 import { createIndividuBulk } from '../../src/core/penduduk/individu-store.ts'
 import { createTestDatabase } from '../support/database.ts'
 import { act, createRegency, DESA } from '../support/regency.ts'
+import { IS_FULL } from '../support/pairwise.ts'
 
 // Somebody uses the public check to verify stolen numbers. It does not ask for a NIK,
 // so it can't confirm one.
 
-const LEAKED = 2_000
+const LEAKED = IS_FULL ? 2_000 : 280
 const testDb = await createTestDatabase()
 const regency = await createRegency(testDb)
 const app = createSampleApp({ publik: testDb.db.publik })
@@ -21,7 +22,7 @@ after(async () => {
 const nikOf = (at: number) =>
   `320101${String(1 + (at % 28)).padStart(2, '0')}0861${String(at).padStart(4, '0')}`
 
-test('two thousand leaked NIKs, half of them of people in the register: every answer is the same', async () => {
+test('leaked NIKs, half of them of people in the register: every answer is the same', async () => {
   const people = Array.from({ length: LEAKED / 2 }, (_, at) =>
     orang(`Warga ${at.toString(26).replace(/\d/g, (digit) => 'qrstuvwxyz'[Number(digit)] ?? '')}`, {
       ...{ kode_desa: DESA, nik: nikOf(at), tanggal_lahir: '1961-08-17' },

@@ -10,6 +10,7 @@ import { caseWeb } from '../support/citizen/case-web.ts'
 import { createTestDatabase } from '../support/database.ts'
 import { createCase } from '../support/cases.ts'
 import { createRegency } from '../support/regency.ts'
+import { IS_FULL } from '../support/pairwise.ts'
 
 // A threat of SECURITY.md: guessing a ticket's PIN, or reading a paper over somebody's shoulder.
 const testDb = await createTestDatabase()
@@ -53,11 +54,12 @@ test('threat 17: who knows the PIN is not slowed down, because a whole village m
     assert.equal((await ask(tiket, pin)).statusCode, 200, String(at))
 })
 
-test('threat 17: a thousand parallel guesses open nothing, and the network is slowed down', async () => {
+test('threat 17: many parallel guesses open nothing, and the network is slowed down', async () => {
   const ask = openDoor()
   const { tiket, pin } = await createCase(regency, 'Mama Yohana', 'diajukan')
+  const length = IS_FULL ? 1_000 : 4 * TICKET_LIMITS.triesPerNetwork
   const answers = await Promise.all(
-    Array.from({ length: 1000 }, (_, at) => ask(tiket, at === 999 ? pin : wrong(pin, at))),
+    Array.from({ length }, (_, at) => ask(tiket, at === length - 1 ? pin : wrong(pin, at))),
   )
   const status = new Set(answers.map(({ statusCode }) => statusCode))
   // a busy database turns some away too

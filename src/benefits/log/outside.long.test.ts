@@ -17,6 +17,7 @@ import { findMisfit } from './check-log.ts'
 import { readCheckpoint } from './note.ts'
 import { ENTRIES, pathOf, readBundle, WIDTH, widthAt } from './tiles.ts'
 import { openTree } from './tree.ts'
+import { IS_FULL } from '../../../test/support/pairwise.ts'
 
 const home = mkdtempSync(join(tmpdir(), 'setara-log-'))
 const testDb = await createTestDatabase()
@@ -37,7 +38,8 @@ await log.sequence()
 const older = await head()
 
 test('kill -9 between the tiles and the checkpoint loses and doubles nothing', async () => {
-  await writeEntries(regency, 66_000)
+  // the third level of tiles begins at 65,536
+  await writeEntries(regency, IS_FULL ? 66_000 : 3_000)
   await testDb.owner.query('begin; lock table log_checkpoint in share mode')
   const script = join(root, 'test', 'support', 'aid', 'sequence-child.ts')
   const child = spawn(process.execPath, [script, home, JSON.stringify(roleUrls(testDb.url))], {
@@ -86,7 +88,7 @@ test('Go’s sumdb accepts the checkpoints, the proofs and the tiles', {
       tiles[pathOf(place).replace('tile/', 'tile/8/')] = (await log.remote.readTile(place)).toString('base64')
     }
   const records: object[] = []
-  for (const index of [0, 255, 256, 65_535, 65_536, newer.size - 1]) {
+  for (const index of [0, 255, 256, 65_535, 65_536, newer.size - 1].filter((one) => one < newer.size)) {
     const place = { level: ENTRIES, index: Math.floor(index / WIDTH), width: (index % WIDTH) + 1 }
     const entry = readBundle(await log.remote.readTile(place))
       .at(-1)

@@ -6,6 +6,7 @@ import { deflateSync } from 'node:zlib'
 import sharp from 'sharp'
 import { beginsAsFoto, FOTO_KEPT_BYTES, FOTO_SISI_PX } from './foto.ts'
 import { FotoRecoder, recodeFoto } from './recode-foto.ts'
+import { IS_FULL } from '../../../test/support/pairwise.ts'
 
 // Malicious uploads (docs/panduan/kunjungan.md).
 
@@ -141,7 +142,7 @@ test("a phone's photo of 50 or 108 megapixels is taken; one that must be held wh
 })
 
 test('random bytes, and a photo with changed bytes, give a picture or a refusal', async () => {
-  for (let seed = 1; seed <= 40; seed += 1) {
+  for (let seed = 1; seed <= 40; seed += IS_FULL ? 1 : 3) {
     const bytes = Buffer.from(HOUSE.subarray(0, 40_000 + seed * 997))
     for (let k = 0; k < seed; k += 1) bytes[(seed * 7919 * (k + 1)) % bytes.length] = (seed * 31 + k) & 255
     const jpeg = await recodeFoto(bytes)

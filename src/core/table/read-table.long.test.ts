@@ -11,6 +11,7 @@ import { readTable } from './read-table.ts'
 import { LIMITS } from '../../platform/lib/limits.ts'
 import { speaksAgainst } from './table-titles.ts'
 import type { Columns } from './table-columns.ts'
+import { IS_FULL } from '../../../test/support/pairwise.ts'
 
 const read = (table: string | Buffer) =>
   readTable(table, {
@@ -95,7 +96,7 @@ test('rows in = rows read + rows named, and every person of a visible sheet with
       sheets.map(({ isRead }) => isRead),
     )
   })
-  await fc.assert(property, { seed: 34, numRuns: 40 })
+  await fc.assert(property, { seed: 34, numRuns: IS_FULL ? 40 : 15 })
 })
 
 test('the order of day and month is judged for each file, and told where it decides a date', async () => {

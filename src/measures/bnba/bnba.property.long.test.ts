@@ -35,6 +35,7 @@ import { type Filter, filterQuery, type Query, readFilter, UNITS } from './filte
 import { listCounted, readBnba } from './rows.ts'
 import { type Count, countBnba, type Level, listLevels } from './totals.ts'
 import { IS_FULL } from '../../../test/support/pairwise.ts'
+import { isInTurn } from '../../../test/support/turns.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())
@@ -124,10 +125,11 @@ async function checkTotals(
 test('each value of each condition counts the same people and families as a count by hand', async () => {
   const unused: string[] = []
   for (const unit of UNITS)
-    for (const key of CONDITION_KEYS) {
+    for (const [n, key] of CONDITION_KEYS.entries()) {
       const wilayah = conditionOf(key).sealed === 'alamat' ? DESA : '3201'
       const isDimension = listDimensions(actor('hendra'), unit).includes(key)
-      if (isDimension) await checkTotals('hendra', readFilter({ unit }, actor('hendra')), 'desa', key)
+      const by = isInTurn(n, 0, 4) ? 'desa' : undefined
+      if (isDimension) await checkTotals('hendra', readFilter({ unit }, actor('hendra')), by, key)
       for (const value of isDimension ? valuesOf(key).slice(0, 1) : valuesOf(key)) {
         const filter = tryFilter({ unit, wilayah, [key]: value }, 'hendra')
         if (filter) await checkTotals('hendra', filter)
@@ -147,8 +149,8 @@ test('a list that aid, decile, age or an encrypted fact narrows beforehand loses
     { umur_sampai: '6' },
     { umur_dari: '7', umur_sampai: '12' },
   ]
-  for (const query of narrow)
-    for (const more of aid) {
+  for (const [n, query] of narrow.entries())
+    for (const more of aid.filter((_, at) => isInTurn(n, at))) {
       const filter = tryFilter({ ...query, ...more }, 'hendra')
       if (filter && byHand('hendra', filter).length > 0)
         await checkTotals('hendra', filter, 'desa', 'menerima')
@@ -204,9 +206,9 @@ test('random filters give the totals and names of a count by hand, and a cell li
         assert.equal((await listAll(nama, cell.filter, 999)).length, cell.total, filterQuery(cell.filter))
       listed += Number(ids.length > 0)
     }),
-    { numRuns: IS_FULL ? 90 : 36, seed: 49, plugins: [fc.unbiased()], endOnFailure: true },
+    { numRuns: IS_FULL ? 90 : 18, seed: 49, plugins: [fc.unbiased()], endOnFailure: true },
   )
-  assert.ok(listed > 15, `only ${listed} filters found anybody`)
+  assert.ok(listed > (IS_FULL ? 15 : 7), `only ${listed} filters found anybody`)
 })
 
 test('a whole list has each row once, with its columns, and goes on from any cursor', async () => {
@@ -334,7 +336,7 @@ const STORED_QUESTIONS: readonly (readonly [Query, ConditionKey])[] = [
   [{ mungkin_layak: 'PIP' }, 'jenis_kelamin'],
 ]
 
-/** Totals, names and coverage, where the ministry is outside. The village and the head ask everything, the others a part. */
+/** Totals, names and coverage, where the ministry is outside. Each officer asks a part, and the village or the head each question. */
 async function askEverything(): Promise<Map<string, unknown>> {
   const answers = new Map<string, unknown>()
   for (const [at, nama] of OFFICERS.entries())
@@ -345,7 +347,7 @@ async function askEverything(): Promise<Map<string, unknown>> {
       for (const [n, [query, and]] of STORED_QUESTIONS.entries()) {
         const filter = tryFilter({ ...query, wilayah }, nama)
         const isOwnTurn = IS_FULL || (n + at) % 4 === 3
-        if (!filter || !(isOwnTurn || nama === 'rina' || nama === 'hendra')) continue
+        if (!filter || !(isOwnTurn || nama === (n % 2 === 0 ? 'rina' : 'hendra'))) continue
         answers.set(`${nama} ${filterQuery(filter)}`, [
           await countBnba(one, filter, { by: 'desa', and }),
           isOwnTurn && (await listCounted(one, filter, { columns: [], limit: 30 })),

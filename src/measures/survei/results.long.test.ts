@@ -5,6 +5,7 @@ import { type Ciri, NOT_ASKED } from './ciri.ts'
 import { drawAreas, drawFamilies, type FrameRow } from './draw.ts'
 import { designOf, estimate, PROPORTIONS } from './estimate.ts'
 import { type Outcome, publishResults, type Visited, weigh } from './results.ts'
+import { IS_FULL } from '../../../test/support/pairwise.ts'
 
 /** Park and Miller's generator. */
 function randomOf(seed: number): () => number {
@@ -44,7 +45,9 @@ function generateRegency() {
   })
 }
 
-test('93 to 98 % of the intervals of 1,000 seeded samples contain the truth of a generated regency', () => {
+const SAMPLES = IS_FULL ? 1_000 : 300
+
+test('93 to 98 % of the intervals of seeded samples contain the truth of a generated regency', () => {
   const regency = generateRegency()
   const all = regency.flatMap(({ families }) => families)
   const wrong = (own: readonly Outcome[]) =>
@@ -55,7 +58,7 @@ test('93 to 98 % of the intervals of 1,000 seeded samples contain the truth of a
   }
   const covered = { eksklusi: 0, inklusi: 0 }
   const random = randomOf(11)
-  for (let sample = 0; sample < 1000; sample += 1) {
+  for (let sample = 0; sample < SAMPLES; sample += 1) {
     const benih = `benih ${sample}`
     const visited = drawAreas(regency, 40, benih).map((area): Visited => {
       const { families = [], response = 0 } = regency[Number(area.psu)] ?? {}
@@ -75,7 +78,8 @@ test('93 to 98 % of the intervals of 1,000 seeded samples contain the truth of a
       if (bawah !== null && atas !== null && bawah <= truth[name] && truth[name] <= atas) covered[name] += 1
     }
   }
-  for (const count of Object.values(covered)) assert.ok(count >= 930 && count <= 980, JSON.stringify(covered))
+  for (const count of Object.values(covered))
+    assert.ok(count >= 0.93 * SAMPLES && count <= 0.98 * SAMPLES, JSON.stringify(covered))
 })
 
 test('each area is drawn as often as its stated chance says, and a very large one always', () => {

@@ -23,6 +23,7 @@ import {
 } from '../../../test/support/records/pasangan.ts'
 import type { Putusan } from './telaah/telaah.ts'
 import { findRecord } from '../individu/open-person.ts'
+import { IS_FULL } from '../../../test/support/pairwise.ts'
 
 let testDb: TestDatabase
 let regency: Regency
@@ -298,6 +299,6 @@ test('a merge changes two rows; after undoing it, every row is as before or as o
       }
       assert.equal(start.get(`individu ${individu_id}`), end.get(`individu ${individu_id}`))
     }),
-    { seed: 11, numRuns: 25 },
+    { seed: 11, numRuns: IS_FULL ? 25 : 10 },
   )
 })

@@ -23,8 +23,9 @@ import { createDukcapilClient } from './dukcapil/dukcapil-client.ts'
 import type { Putaran } from './round-store.ts'
 import { type PutaranInput, runPutaran } from './run-round.ts'
 import { PADAN_VALIDITY } from './tasks.ts'
+import { IS_FULL } from '../../../test/support/pairwise.ts'
 
-const OPTIONS = { kode_kabkota: '9501', keluarga: 300, seed: 7 }
+const OPTIONS = { kode_kabkota: '9501', keluarga: IS_FULL ? 300 : 190, seed: 7 }
 const home = mkdtempSync(join(tmpdir(), 'setara-putaran-'))
 await writePopulation(OPTIONS, home)
 const dukcapil = await spawnDukcapil(join(home, 'dukcapil.jsonl'))

@@ -9,6 +9,7 @@ import { createToken } from '../../../core/petugas/token-store.ts'
 import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
 import { type Account, readPage, signIn, useLink } from '../../../../test/support/accounts.ts'
 import { confirmAccount } from '../../../core/petugas/petugas-command.ts'
+import { IS_FULL } from '../../../../test/support/pairwise.ts'
 
 const testDb = await createTestDatabase()
 const regency = await createRegency(testDb)
@@ -42,29 +43,30 @@ const linksOf = (html: string) => html.match(/\/petugas\/undangan\/\w+(?=<)/g) ?
 const countOfficers = async () =>
   Number((await testDb.owner.query('select count(*)::int as n from petugas')).rows[0].n)
 
-test('300 operators are invited from one list, after the administrator has seen it; sent again, it creates nobody twice', async () => {
+test('operators are invited from one list, after the administrator has seen it; sent again, it creates nobody twice', async () => {
   const before = await countOfficers()
-  const rows = VILLAGES.slice(0, 300).map(({ kode }, n) => `Operator ${n + 1}\t${kode}\t\t\t`)
+  const count = IS_FULL ? 300 : 30
+  const rows = VILLAGES.slice(0, count).map(({ kode }, n) => `Operator ${n + 1}\t${kode}\t\t\t`)
   const form = formOf(rows)
   const shown = await agus.post(PAGE, form)
-  assert.match(plain(shown.body), /300 orang akan diundang, 0 dilewati/)
+  assert.match(plain(shown.body), new RegExp(`${count} orang akan diundang, 0 dilewati`))
   assert.equal(await countOfficers(), before, 'nobody is invited before the list was seen')
   const done = await agus.post(PAGE, { ...form, dilihat: 'ya' })
   const links = linksOf(done.body)
-  assert.equal(new Set(links).size, 300)
-  assert.equal(await countOfficers(), before + 300)
+  assert.equal(new Set(links).size, count)
+  assert.equal(await countOfficers(), before + count)
   const file = decodeURIComponent(/href="data:text\/csv;charset=utf-8,([^"]+)"/.exec(done.body)?.[1] ?? '')
-  assert.equal(file.trim().split('\n').length, 301)
+  assert.equal(file.trim().split('\n').length, count + 1)
   assert.ok(links.every((link) => file.includes(link)))
-  const operator = await new Reader(app).get(links[299] ?? '')
-  assert.match(operator.body, /Selamat datang, Operator 300/)
+  const operator = await new Reader(app).get(links.at(-1) ?? '')
+  assert.match(operator.body, new RegExp(`Selamat datang, Operator ${count}`))
   const again = await agus.post(PAGE, { ...form, dilihat: 'ya' })
   assert.deepEqual(linksOf(again.body), links, 'the same form gives the same links')
-  const later = { ...formOf([...rows, `Operator 301\t${VILLAGES[300]?.kode}`]), dilihat: 'ya' }
+  const later = { ...formOf([...rows, `Operator ${count + 1}\t${VILLAGES[count]?.kode}`]), dilihat: 'ya' }
   const added = await agus.post(PAGE, later)
   assert.equal(linksOf(added.body).length, 1)
   assert.match(plain(added.body), /Operator 1 .*Sudah punya tugas ini/)
-  assert.equal(await countOfficers(), before + 301)
+  assert.equal(await countOfficers(), before + count + 1)
 })
 
 test('with a wrong row nobody is invited, and each is named with row, column and what was written', async () => {

@@ -16,6 +16,7 @@ import { openMitraDoor } from '../find-mitra.ts'
 import { mitraActor } from '../mitra.ts'
 import { PageMemory } from './page-memory.ts'
 import { answerSearch } from './search.ts'
+import { IS_FULL } from '../../../../test/support/pairwise.ts'
 
 async function createFamilies(regency: Regency, count: number): Promise<void> {
   const ids = Array.from({ length: count }, (_, n) => uuidFrom('family', String(n)))
@@ -62,7 +63,7 @@ async function countRowsRead({ tx }: Act): Promise<number> {
 
 const QUERIES = ['person.poverty_score < 2.5', 'person.age >= 0 && group_size >= 1', 'poverty_score > 0']
 
-for (const families of [400, 4000])
+for (const families of IS_FULL ? [400, 4000] : [400])
   test(`a search over ${families} families reads a few rows for each`, async (t) => {
     const testDb = await createTestDatabase({ hasRealPlans: true })
     t.after(() => testDb.close())

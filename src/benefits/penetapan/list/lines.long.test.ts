@@ -28,6 +28,7 @@ import {
 import { readFacts } from '../facts/facts.ts'
 import { programsOf } from '../../../core/aturan/load-programs.ts'
 import { insertDtks, insertProgram } from './lines.ts'
+import { IS_FULL } from '../../../../test/support/pairwise.ts'
 
 const testDb = await createTestDatabase()
 const pool = new pg.Pool({ connectionString: testDb.url('setara_migrasi'), max: 1 })
@@ -111,7 +112,7 @@ test('property: the SQL for millions of people gives the same lines as the rule'
         sorted(expected),
       )
     }),
-    { numRuns: 150, seed: 17 },
+    { numRuns: IS_FULL ? 150 : 60, seed: 17 },
   )
   assert.deepEqual([...seen].toSorted(), DUE.toSorted())
 })

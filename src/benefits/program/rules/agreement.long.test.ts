@@ -8,6 +8,7 @@ import type { Subject } from '../../../core/aturan/rules/facts.ts'
 import { judge, type Known, type Row } from '../../../core/aturan/rules/judge.ts'
 import { parseCel, readRule } from '../../../core/aturan/file/read-rule.ts'
 import { sqlOf } from './rule-sql.ts'
+import { IS_FULL } from '../../../../test/support/pairwise.ts'
 
 // Three ways to answer a rule: for one person (judge), for millions (SQL), and the language's own evaluator (CEL).
 
@@ -119,7 +120,7 @@ test('property: a rule has one answer, whoever is asked: one by one, SQL, or CEL
           assert.equal(askCel(cel, known), value, `CEL: ${cel}`)
         }
     }),
-    { numRuns: 40, seed: 5 },
+    { numRuns: IS_FULL ? 40 : 12, seed: 5 },
   )
   assert.equal(seen.size, 3)
 })

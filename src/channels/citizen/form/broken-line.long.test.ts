@@ -7,6 +7,7 @@ import { createRegency } from '../../../../test/support/regency.ts'
 import { Reader } from '../../../../test/support/browser.ts'
 import { USUL_UJI } from '../../../../test/browser/states.ts'
 import { createSampleApp } from '../../../../test/support/citizen/citizen-app.ts'
+import { IS_FULL } from '../../../../test/support/pairwise.ts'
 
 let testDb: TestDatabase
 let app: FastifyInstance
@@ -76,8 +77,9 @@ function ask(at: number, request: string): Promise<string | null> {
 test('over a connection that drops and cuts answers: with retries nothing is lost and nothing is stored twice', async () => {
   const seed = 20_261_126
   const { line, port: broken } = await openLine(seeded(seed))
+  const length = IS_FULL ? 40 : 16
   const forms = await Promise.all(
-    Array.from({ length: 40 }, async (_, at) => {
+    Array.from({ length }, async (_, at) => {
       const reader = new Reader(app, `203.0.113.${at}`)
       await reader.post('/usul/mulai')
       const nama_lengkap = `Warga ${String.fromCharCode(65 + (at % 26), 65 + Math.floor(at / 26))}`
@@ -111,8 +113,8 @@ test('over a connection that drops and cuts answers: with retries nothing is los
   const { rows } = await testDb.owner.query<{ n: number; orang: number }>(
     "select count(*)::int as n, count(distinct individu_id)::int as orang from perkara where jenis = 'usulan'",
   )
-  assert.deepEqual(rows[0], { n: 40, orang: 40 }, `seed ${seed}, ${tries} tries`)
-  assert.ok(tries > 50, 'the line did break')
+  assert.deepEqual(rows[0], { n: length, orang: length }, `seed ${seed}, ${tries} tries`)
+  assert.ok(tries > 1.25 * length, 'the line did break')
   for (const reader of forms)
     assert.match((await reader.get('/usul/tanda-terima')).body, /Usulan sudah terkirim/)
 })

@@ -144,9 +144,9 @@ test('a name that the register can’t hold refuses the file in --uji as in stor
       assert.equal(kode_keluar, 2)
       assert.match(text, /melewati batas[^\n]*baris 2/)
     }
-  const letters = (await fc.sample(fc.stringMatching(/^[a-zé一-龥]$/u), { seed: 1, numRuns: 32_000 })).join(
-    '',
-  )
+  const letters = (await fc.sample(fc.stringMatching(/^[a-zé一-龥]$/u), { seed: 1, numRuns: 4_000 }))
+    .join('')
+    .repeat(8)
   const long = Object.fromEntries(
     COLUMNS.map((kolom) => [kolom, kolom === 'nama_lengkap' ? letters.slice(0, 500) : letters]),
   )

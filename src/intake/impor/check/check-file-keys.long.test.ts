@@ -9,6 +9,7 @@ import { FileKeys } from './file-keys.ts'
 import { readHeader } from '../../../core/table/vocabulary/header.ts'
 import { kodeOf } from '../read/values/codes.ts'
 import { NOTHING_STORED, type Stored, type StoredIndividu, type StoredHead } from './stored.ts'
+import { IS_FULL } from '../../../../test/support/pairwise.ts'
 
 const TODAY = 20261121
 const COLUMNS = ['nik', 'no_kk', 'nama_lengkap', 'hubungan_keluarga', 'tanggal_lahir', 'kode_desa'] as const
@@ -150,7 +151,7 @@ test('the file-wide rules give the same result as the simple version, with an em
     fc.property(fc.array(rowArb, { maxLength: 25 }), async (rows) => {
       assert.deepEqual(await check(rows, NOTHING_STORED), naive(rows, { nik: [], kepala: [] }))
     }),
-    { numRuns: 1_500 },
+    { numRuns: IS_FULL ? 1_500 : 500 },
   )
 })
 
@@ -164,7 +165,7 @@ test('they also do with people and families in the register', async () => {
       }
       assert.deepEqual(await check(rows, stored), naive(rows, { nik, kepala }))
     }),
-    { numRuns: 1_500 },
+    { numRuns: IS_FULL ? 1_500 : 500 },
   )
 })
 

@@ -8,6 +8,7 @@ import {
   inventFamilies,
   tableOf,
 } from '../../../../test/support/aid/invented-lists.ts'
+import { IS_FULL } from '../../../../test/support/pairwise.ts'
 
 const desk = await createDesk()
 after(() => desk.close())
@@ -86,6 +87,7 @@ test('whatever columns are renamed or added, no aid stops, nobody dies and nobod
     )
     assert.deepEqual(dead, [])
   })
-  await fc.assert(property, { seed: 52, numRuns: 30, endOnFailure: true })
-  assert.ok(ends.selesai >= 10 && ends.disusun >= 3, JSON.stringify(ends))
+  const numRuns = IS_FULL ? 30 : 12
+  await fc.assert(property, { seed: 52, numRuns, endOnFailure: true })
+  assert.ok(ends.selesai >= numRuns / 3 && ends.disusun >= numRuns / 10, JSON.stringify(ends))
 })

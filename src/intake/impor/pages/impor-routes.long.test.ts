@@ -12,6 +12,7 @@ import { handOverImpor } from '../hand-over-impor.ts'
 import { describeImpor } from '../describe-impor.ts'
 import { COLUMNS } from '../../../core/table/vocabulary/header.ts'
 import { takeBackImpor } from '../take-back-impor.ts'
+import { IS_FULL } from '../../../../test/support/pairwise.ts'
 
 const testDb = await createTestDatabase()
 const regency = await createRegency(testDb)
@@ -131,7 +132,7 @@ test('a form works without a script: upload, see the progress, download the resu
   const front = await get('/petugas/impor')
   assert.match(front.body, /enctype="multipart\/form-data"/)
   const lines = Array.from(
-    { length: 3_000 },
+    { length: IS_FULL ? 3_000 : 300 },
     (_, n) => `,Orang ${'abcdefghij'[n % 10]}${'klm'[n % 3]},${DESA},\r\n`,
   )
   const file = `nik,nama_lengkap,kode_desa,nama_ibu_kandung\r\n${lines.join('')}`
@@ -141,7 +142,8 @@ test('a form works without a script: upload, see the progress, download the resu
   assert.match((await get(at)).body, /Sedang diperiksa/)
   await drain()
   const page = await get(at)
-  assert.match(page.body, /usul_an\.csv[\s\S]*Selesai[\s\S]*3\.000[\s\S]*hasil\.xlsx/)
+  const count = RegExp.escape(lines.length.toLocaleString('id'))
+  assert.match(page.body, new RegExp(`usul_an\\.csv.*Selesai.*>${count}<.*hasil\\.xlsx`, 's'))
   assert.match((await get('/petugas/impor')).body, /usul_an\.csv/)
   assert.equal((await get('/petugas/impor', 'wayan')).statusCode, 403)
   assert.match((await get('/petugas/impor', 'agus')).body, /usul_an\.csv/)

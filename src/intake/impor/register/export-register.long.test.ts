@@ -10,6 +10,7 @@ import { approveImpor } from './approve-impor.ts'
 import { EXPORTS, formatPeople } from './export-register.ts'
 import { readPeople } from './read-people.ts'
 import { confirmNotes } from '../../../../test/support/aid/catatan-bantuan.ts'
+import { IS_FULL } from '../../../../test/support/pairwise.ts'
 
 const ends: (() => Promise<void>)[] = []
 after(async () => {
@@ -86,7 +87,7 @@ const person = fc.record({
 })
 
 test('a village that was copied out and brought in elsewhere has the same people, in every format', async () => {
-  const people = await fc.sample(person, { seed: 16, numRuns: 150 })
+  const people = await fc.sample(person, { seed: 16, numRuns: IS_FULL ? 150 : 60 })
   const rows = people.map(({ nama, hasNik, lahir, rest: [sex, ibu, ...codes], alamat, aid }, n) => [
     ...[
       sixteen(3 + n - (n % 3)),

@@ -17,6 +17,7 @@ import { joinKeluarga, leaveKeluarga, moveIndividu } from '../keluarga/change-ke
 import { recordPerceraian, recordPerkawinan, reportKelahiran } from './family-events.ts'
 import { recordKepergian } from './life-events.ts'
 import { undoPeristiwa } from './undo-peristiwa.ts'
+import { IS_FULL } from '../../../../test/support/pairwise.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())
@@ -66,7 +67,7 @@ test('a death that is undone leaves every fact of the family as it was', async (
     await reportAlive(regency, dead)
     assert.deepEqual(await readFacts(ids), before)
   })
-  await fc.assert(property, { seed: 46, numRuns: 20, endOnFailure: true })
+  await fc.assert(property, { seed: 46, numRuns: IS_FULL ? 20 : 8, endOnFailure: true })
 })
 
 type Event = (other: string, along: string[]) => [Parameters<typeof sendOffice>[2], object]
@@ -116,7 +117,7 @@ test('so does every other event that is undone', async () => {
       await takeBack()
       assert.deepEqual(await readFacts([...ids, ...others]), before)
     })
-    await fc.assert(property, { seed, numRuns: 2, endOnFailure: true })
+    await fc.assert(property, { seed, numRuns: IS_FULL ? 2 : 1, endOnFailure: true })
   }
 })
 

@@ -7,6 +7,7 @@ import { compareCells, createColumn } from '../columns/column-for-test.ts'
 import { Comparator } from './comparators.ts'
 import { Sebutan } from './nicknames.ts'
 import { levelOf, tarafName, SWAPPED_SAME } from './levels.ts'
+import { IS_FULL } from '../../../../test/support/pairwise.ts'
 
 /** The expected result of each comparator. Changing one of them changes the meaning of every existing model. */
 const golden: readonly (readonly [Jenis, string, string, string])[] = [
@@ -99,7 +100,7 @@ test('the order of two cells does not matter, a value equals itself, a missing v
       assert.equal(own, ids[0] === 0 ? 'kosong' : 'sama')
       if (ids[0] === 0 || ids[1] === 0) assert.equal(compareCells(jenis, a, b), 'kosong')
     }),
-    { numRuns: 400 },
+    { numRuns: IS_FULL ? 400 : 150 },
   )
 })
 

@@ -87,7 +87,7 @@ async function fuzz(numRuns: number, make: (list: Edit[], pick: number) => Buffe
     fc.nat(),
     async (list, pick) => void outcomes.add(await outcomeOf(make(list, pick))),
   )
-  await fc.assert(property, { seed: 34, numRuns: IS_FULL ? numRuns : Math.ceil(numRuns / 3) })
+  await fc.assert(property, { seed: 34, numRuns: IS_FULL ? numRuns : Math.ceil(numRuns / 8) })
   assert.ok(outcomes.has('read') && outcomes.size > 1, [...outcomes].join())
 }
 
