@@ -195,7 +195,7 @@ test('a number is found by its cells; the file sent again with a baby makes no s
 })
 
 test('a head who waited joins his numbered family later; a secret mother’s child is sealed with her', async () => {
-  for (const door of listInTurn(0, DOORS)) {
+  for (const door of DOORS) {
     const [family = [], hidden = []] = inventFamilies()
     const rows = [
       ...family.map((one, n) => ({
