@@ -80,28 +80,32 @@ async function outcomeOf(bytes: Buffer): Promise<string> {
   }
 }
 
-async function fuzz(numRuns: number, make: (list: Edit[], pick: number) => Buffer): Promise<void> {
+/** `runs`: by default, and with `--full`. */
+async function fuzz(
+  [few, all]: readonly [number, number],
+  make: (list: Edit[], pick: number) => Buffer,
+): Promise<void> {
   const outcomes = new Set<string>()
   const property = fc.property(
     edits,
     fc.nat(),
     async (list, pick) => void outcomes.add(await outcomeOf(make(list, pick))),
   )
-  await fc.assert(property, { seed: 34, numRuns: IS_FULL ? numRuns : Math.ceil(numRuns / 8) })
+  await fc.assert(property, { seed: 34, numRuns: IS_FULL ? all : few })
   assert.ok(outcomes.has('read') && outcomes.size > 1, [...outcomes].join())
 }
 
 for (const [name, runs] of [
-  ['21b-pembayaran.csv', 2_000],
-  ['20a-halaman-web.xls', 1_000],
+  ['21b-pembayaran.csv', [250, 2_000]],
+  ['20a-halaman-web.xls', [334, 1_000]],
 ] as const)
   test(`damaged text of ${name} gives a result or a coded refusal`, () =>
     fuzz(runs, (list) => edited(sample(name), list)))
 
 for (const [name, runs] of [
-  ['10-judul-dua-baris.xlsx', 400],
-  ['20b-libreoffice.ods', 200],
-  ['20c-excel-lama.xls', 30],
+  ['10-judul-dua-baris.xlsx', [50, 400]],
+  ['20b-libreoffice.ods', [25, 200]],
+  ['20c-excel-lama.xls', [4, 30]],
 ] as const)
   test(`damaged bytes of ${name} give a result or a coded refusal`, () =>
     fuzz(runs, (list) => edited(sample(name), list, true)))
@@ -112,7 +116,7 @@ for (const name of ['10-judul-dua-baris.xlsx', '20b-libreoffice.ods'])
     const parts: { name: string; body: Buffer }[] = []
     for (const part of [...file.entries.keys()].filter((one) => /^xl\/(?!theme)|^content/.test(one)))
       parts.push({ name: part, body: await buffer(unpackPart(file, part)) })
-    await fuzz(600, (list, pick) =>
+    await fuzz([75, 600], (list, pick) =>
       zipForTest(
         parts.map((part, n) =>
           n === pick % parts.length ? { ...part, body: edited(part.body, list) } : part,
