@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { readBoldText } from '../support/files/pdf-text.ts'
 import type { Site } from './alone-site.ts'
 import type { Clerk } from './clerk.ts'
+import { clickFirst, listSeen } from './hand.ts'
 
 type Fields = Readonly<Record<string, string>>
 export interface Ticket {
@@ -78,9 +79,9 @@ export async function at(site: Site, nama: string, peran?: string): Promise<Cler
   const { page } = clerk
   await page.goto('/petugas')
   if (page.url().includes('/masuk')) await clerk.go('Masuk dengan kunci sandi')
-  const role = page.locator(`button[name=peran][value="${peran}"]`)
-  if ((await role.count()) === 0) return clerk
-  if (!(await role.isVisible())) await page.click('.who summary')
+  const role = `button[name=peran][value="${peran}"]`
+  if (!peran || !(await page.evaluate((one) => document.querySelector(one) !== null, role))) return clerk
+  if ((await listSeen(page, role)).length === 0) await clickFirst(page, { selector: '.who summary' })
   await clerk.press(role)
   return clerk
 }
@@ -92,21 +93,17 @@ export async function propose(site: Site, answers: Fields): Promise<Ticket> {
   await page.goto('/')
   await warga.go('Usulkan')
   while (!page.url().endsWith('/periksa')) {
-    const asked = await page
-      .locator('main [name]:visible')
-      .evaluateAll((all) => all.map((one) => one.getAttribute('name')))
+    const asked = await listSeen(page, 'main [name]', 'name')
     const before = await warga.read()
     await warga.enter(Object.fromEntries(Object.entries(answers).filter(([name]) => asked.includes(name))))
     // the village is looked for first, then chosen among those that were found
-    const village = page.locator('main [type=radio][name=wilayah]')
-    const isFound = (await village.count()) > 0
-    if (isFound) await village.first().check()
+    const isFound = await clickFirst(page, { selector: 'main [type=radio][name=wilayah]' })
     const isSearch = asked.includes('cari') && !isFound
-    await warga.press(page.locator(`main form${isSearch ? ':has([name=cari])' : ''} button`).first())
+    await warga.press(`main form${isSearch ? ':has([name=cari])' : ''} button`)
     assert.notEqual(await warga.read(), before)
   }
-  await warga.press(page.locator('form[action$="/kirim"] button').first())
-  const [tiket = '', pin = ''] = await page.locator('strong.kode').allInnerTexts()
+  await warga.press('form[action$="/kirim"] button')
+  const [tiket = '', pin = ''] = await listSeen(page, 'strong.kode')
   return { tiket, pin }
 }
 
@@ -119,7 +116,7 @@ export async function reads(
   const warga = await site.browserOf('warga')
   await warga.page.goto('/kasus')
   await warga.enter({ tiket, pin })
-  await warga.press(warga.page.locator('main form button').first())
+  await warga.press('main form button')
   await warga.unfoldParts()
   await warga.sees(...sentences)
   return warga
@@ -135,7 +132,7 @@ export async function check(site: Site, person: Fields): Promise<Clerk> {
   await warga.tick('Pondok Rajeg')
   await warga.go('Lanjut')
   await warga.enter(person)
-  await warga.press(warga.page.locator('main form button').first())
+  await warga.press('main form button')
   return warga
 }
 
@@ -236,7 +233,7 @@ export async function agree(site: Site, tindakan: string): Promise<void> {
   await nining.go('Setujui yang diajukan')
   await nining.sees(tindakan)
   await nining.go('Setujui dan simpan')
-  assert.deepEqual(await nining.page.locator('main .problem:visible').allInnerTexts(), [])
+  assert.deepEqual(await listSeen(nining.page, 'main .problem'), [])
   await site.work()
 }
 

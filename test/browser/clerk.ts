@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { readFile } from 'node:fs/promises'
 import type { Browser, Locator, Page } from 'playwright-core'
 import { addAuthenticator } from '../support/outside/authenticator.ts'
+import { click, clickFirst, fill, find, listSeen, type Spot, type Wanted } from './hand.ts'
 
 /** What no reader should meet: the key of a sentence, a name from the program, a value that was not filled in. */
 const RAW = /(?<![\w/@.-])(?:[a-z]{3,}\.[a-z]+[_A-Z.]\w+|[a-z]{3,}[A-Z][a-z]{3,}\w*|undefined|NaN)\b|\{\w+\}/
@@ -22,27 +23,42 @@ export class Clerk {
 
   /** Follows links and presses buttons, one after another. Each is found by the words with which it begins. */
   async go(...way: readonly string[]): Promise<void> {
-    for (const words of way) await this.press(await this.#find(words))
+    for (const words of way) await this.#pressAt(await this.#find(words))
   }
 
   /** The same, within the row or card that holds the words `beside`. */
   async goBeside(beside: string, words: string): Promise<void> {
-    await this.press(await this.#find(words, beside))
+    await this.#pressAt(await this.#find(words, beside))
   }
 
-  /** Presses what opens another page. Where that page asks for the passkey, it is given. */
-  async press(control: Locator): Promise<void> {
-    await Promise.all([this.page.waitForEvent('load'), control.click()])
+  /** Presses what opens another page: a locator, or the first in sight of a CSS selector. Where that page asks for the passkey, it is given. */
+  async press(control: Locator | string): Promise<void> {
+    if (typeof control === 'string') await this.#pressAt(await this.#get({ selector: control }))
+    else await this.#open(() => control.click())
+  }
+
+  /** Presses the first button of the form that shows this field. */
+  async pressBy(field: string): Promise<void> {
+    await this.#pressAt(await this.#get({ selector: 'main form button', field }))
+  }
+
+  #pressAt(spot: Spot): Promise<void> {
+    return this.#open(() => click(this.page, spot))
+  }
+
+  async #open(press: () => Promise<void>): Promise<void> {
+    await Promise.all([this.page.waitForEvent('load'), press()])
     const text = await this.read()
     assert.doesNotMatch(text, RAW, this.page.url())
-    if (/^(Tanda tangani|Unduh) dengan kunci sandi/.test(text))
-      await this.press(this.page.locator('button.send'))
+    if (/^(Tanda tangani|Unduh) dengan kunci sandi/.test(text)) await this.press('button.send')
   }
 
   /** Fills fields by their names, without the id of the case before them. A list takes a value or its words, a box its value. */
   async enter(fields: Readonly<Record<string, string>>): Promise<void> {
     for (const [name, value] of Object.entries(fields)) {
-      const all = this.page.locator(`main :is([name="${name}"], [name$=".${name}"]):visible`)
+      const selector = `main :is([name="${name}"], [name$=".${name}"])`
+      if (await fill(this.page, selector, value)) continue
+      const all = this.page.locator(`${selector}:visible`)
       const [kind] = await all.evaluateAll((found) => found.map((one) => (one as HTMLInputElement).type))
       if (kind === undefined) assert.fail(`no field ${name} on ${this.page.url()}:\n${await this.read()}`)
       if (kind === 'select-one') await all.first().selectOption(value)
@@ -69,31 +85,37 @@ export class Clerk {
   /** Fills a form and sends it with its main button. It must be accepted. */
   async send(fields: Readonly<Record<string, string>> = {}): Promise<void> {
     await this.enter(fields)
-    await this.press(this.page.locator('main button.send:visible').first())
-    assert.deepEqual(await this.page.locator('main .problem[role=alert]:visible').allInnerTexts(), [])
+    await this.press('main button.send')
+    assert.deepEqual(await listSeen(this.page, 'main .problem[role=alert]'), [])
   }
 
   /** Looks for somebody with the search box of every page, and opens their family as a clerk at the counter does. */
   async findFamily(nama: string): Promise<void> {
-    await this.page.fill('.find input[name=nama]', nama)
+    assert.ok(await fill(this.page, '.find input[name=nama]', nama))
     await Promise.all([this.page.waitForEvent('load'), this.page.keyboard.press('Enter')])
     await this.go(nama, 'Orangnya datang')
   }
 
   async tick(label: string | RegExp): Promise<void> {
-    await this.page.locator('main label:visible', { hasText: label }).first().click()
+    await this.#clickText('main label', label)
   }
 
   async unfold(words: string): Promise<void> {
-    await this.page.locator('main summary', { hasText: words }).first().click()
+    await this.#clickText('main summary', words)
+  }
+
+  async #clickText(selector: string, hasText: string | RegExp): Promise<void> {
+    const { source, flags } = typeof hasText === 'string' ? new RegExp(RegExp.escape(hasText), 'i') : hasText
+    if (!(await clickFirst(this.page, { selector, text: [source, flags] })))
+      await this.page.locator(`${selector}:visible`, { hasText }).first().click()
   }
 
   /** Opens the folded parts of "Bantuan saya". Its forms stay folded. */
   async unfoldParts(): Promise<void> {
-    const folds = this.page.locator(
-      'main details:not([open]):has(> div > :is(section, .kartu, dl)) > summary',
-    )
-    while ((await folds.count()) > 0) await folds.first().click()
+    await this.page.evaluate(() => {
+      const folds = 'main details:not([open]):has(> div > :is(section, .kartu, dl)) > summary'
+      for (const fold of document.querySelectorAll<HTMLElement>(folds)) fold.click()
+    })
   }
 
   async attach(field: string, name: string, content: string | Buffer): Promise<void> {
@@ -106,14 +128,20 @@ export class Clerk {
     const link = await this.#find(words)
     const coming = this.page.waitForEvent('download')
     const asked = this.page.waitForEvent('load').then(() => true)
-    await link.click()
+    await click(this.page, link)
     if (await Promise.race([asked, coming.then(() => false)])) await this.page.click('button.send')
     return readFile(await (await coming).path())
   }
 
   /** The text of the page, on one line. */
   async read(): Promise<string> {
-    return (await this.page.innerText('main')).replace(/\s+/g, ' ').trim()
+    // a page that is loading itself again has to be waited for
+    const now = await this.page
+      .evaluate(() =>
+        document.readyState === 'complete' ? document.querySelector('main')?.innerText : undefined,
+      )
+      .catch(() => undefined)
+    return (now ?? (await this.page.innerText('main'))).replace(/\s+/g, ' ').trim()
   }
 
   /** These sentences stand on the page. */
@@ -124,24 +152,26 @@ export class Clerk {
   }
 
   /** The whole words, perhaps with a count, go before a beginning; the page goes before its menu, and both before a fold. */
-  async #find(words: string, beside?: string): Promise<Locator> {
-    const { page } = this
+  async #find(words: string, beside?: string): Promise<Spot> {
     const start = `^\\s*${words.replace(/[()?.]/g, '\\$&')}`
-    for (const hasText of [new RegExp(`${start}[\\s\\d+·]*$`), new RegExp(start)]) {
-      const named = page.locator('a:visible, button:visible', { hasText })
-      const places =
-        beside === undefined
-          ? [page.locator('main'), page.locator('nav')]
-          : [page.locator('main :is(tr, li, .card)', { hasText: beside, has: named }).last()]
-      for (const place of places)
-        if ((await place.locator(named).count()) > 0) return place.locator(named).first()
-      const has = page.locator('a, button', { hasText })
-      const folds = page.locator('main details:is(.menu-button, .fold):not([open]):visible', { has })
-      if (beside === undefined && (await folds.count()) > 0) {
-        await folds.first().locator('> summary').click()
-        return this.#find(words)
-      }
-    }
-    return assert.fail(`nothing says "${words}" on ${page.url()}:\n${await this.read()}`)
+    const choices = [`${start}[\\s\\d+·]*$`, start].flatMap((source): Wanted[] =>
+      beside === undefined
+        ? [
+            { selector: 'main :is(a, button)', text: [source] },
+            { selector: 'nav :is(a, button)', text: [source] },
+            { selector: 'main details:is(.menu-button, .fold):not([open]) > summary', over: source },
+          ]
+        : [{ selector: 'main :is(a, button)', text: [source], beside }],
+    )
+    const found = await find(this.page, choices)
+    if (!found) return assert.fail(`nothing says "${words}" on ${this.page.url()}:\n${await this.read()}`)
+    if (choices[found.choice]?.over === undefined) return found.spot
+    await click(this.page, found.spot)
+    return this.#find(words)
+  }
+
+  async #get(wanted: Wanted): Promise<Spot> {
+    const found = await find(this.page, [wanted])
+    return found?.spot ?? assert.fail(`no ${wanted.selector} on ${this.page.url()}:\n${await this.read()}`)
   }
 }

@@ -89,7 +89,7 @@ async function signIn(day: string) {
   const angka = await nextCode(day)
   await sri.page.goto('/petugas/masuk/sandi')
   await sri.enter({ nama_masuk: 'sri', sandi: PASSWORD, angka })
-  await sri.press(sri.page.locator('main form button'))
+  await sri.press('main form button')
 }
 
 async function tickAll() {
@@ -111,7 +111,7 @@ test('pasang lets a shared name be chosen, asks five things, and prints two link
   await sri.go('Pakai sandi')
   secret = readBase32(await sri.page.innerText('.kode'))
   await sri.enter({ nama_masuk: 'sri', sandi: PASSWORD, angka: await nextCode() })
-  await sri.press(sri.page.locator('main form button'))
+  await sri.press('main form button')
   await sri.sees('Desa Pekuncen', 'Belum bisa dihitung')
   assert.doesNotMatch(await sri.read(), /Belum ada cadangan/)
   await sugeng.page.goto(heads)
@@ -156,7 +156,7 @@ test('a wrong password signs nothing, and is not shown again; a code works once'
   await sri.go('Laporan tahunan', 'Unduh Excel dengan nama')
   const code = await nextCode()
   await sri.enter({ tanda_sandi: 'bukan sandinya sama sekali', tanda: code })
-  await sri.press(sri.page.locator('button.send'))
+  await sri.press('button.send')
   await sri.sees('belum cocok', 'Samakan tanggal, jam')
   assert.doesNotMatch(await sri.page.content(), /bukan sandinya/)
   await sri.enter({ tanda_sandi: PASSWORD, tanda: code })
@@ -165,7 +165,7 @@ test('a wrong password signs nothing, and is not shown again; a code works once'
   assert.deepEqual(scriptErrors, [])
   await sri.page.goto(sri.page.url())
   await sri.enter({ tanda_sandi: PASSWORD, tanda: code })
-  await sri.press(sri.page.locator('button.send'))
+  await sri.press('button.send')
   await sri.sees('belum cocok')
 })
 
