@@ -9,7 +9,6 @@ import { countSeptets } from '../../src/channels/citizen/sms/gateway/gsm7.ts'
 import { createSesi } from '../../src/fieldwork/pendamping/session/session-store.ts'
 import { recordDesilBulk } from '../../src/core/penduduk/hunian/hunian-store.ts'
 import { createToken } from '../../src/core/petugas/token-store.ts'
-import { PIHAK } from '../../src/platform/db/installation/pihak.ts'
 import { uuidFrom } from '../../src/platform/lib/uuid.ts'
 import { openAkses } from '../../src/records/individu/akses.ts'
 import { followWaiting } from '../../src/records/perubahan/follow-perubahan.ts'
@@ -35,6 +34,7 @@ import {
 } from '../support/regency.ts'
 import { createWholeApp } from '../support/whole-app.ts'
 import { Clerk } from './clerk.ts'
+import { listSetUps } from './set-ups.ts'
 
 // Erasure, objection, appeal, status and refusal, from the citizen's first click or message to the changed record.
 const testDb = await createTestDatabase()
@@ -79,8 +79,7 @@ interface Ticket {
 
 async function answer(fields: Readonly<Record<string, string>>, who = citizen): Promise<void> {
   await who.enter(fields)
-  const form = who.page.locator(`main form:has([name=${Object.keys(fields)[0]}]:visible)`)
-  await who.press(form.locator('button').first())
+  await who.pressBy(Object.keys(fields)[0] ?? '')
 }
 
 /** Axe finds nothing, and the page stays light. */
@@ -228,15 +227,7 @@ async function printFromFront(link: string, title: RegExp): Promise<void> {
   assert.match(readBoldText((await site.inject({ url: url ?? '' })).rawPayload).join(' '), title)
 }
 
-for (const [mode, luar, n] of [
-  ['with all parties', [], 1],
-  ['a regency on its own', PIHAK, 2],
-] as const) {
-  const testMode = (title: string, body: () => Promise<void>) =>
-    void test(`${mode}: ${title}`, async () => {
-      await runWithout(regency, luar)
-      await body()
-    })
+for (const { n, testInBoth, testInTurn } of listSetUps(regency)) {
   const named = (nama: string) => `${nama} ${n === 1 ? 'Lestari' : 'Wijaya'}`
   const seen = {
     alasan: 'aset',
@@ -245,7 +236,7 @@ for (const [mode, luar, n] of [
     setuju: 'ya',
   }
 
-  testMode(
+  testInTurn(
     'erasure waits until the person has left the list, takes two officers, and leaves nothing to read',
     async () => {
       const warga = await createCitizen(regency, named('Bu Lupa'))
@@ -290,7 +281,7 @@ for (const [mode, luar, n] of [
     },
   )
 
-  testMode('a refused erasure says why, and can be appealed', async () => {
+  testInTurn('a refused erasure says why, and can be appealed', async () => {
     const ticket = await askErasure(named('Pak Entah'))
     const { perkara_id } = await caseOf(ticket)
     const kata = 'Kami belum bisa memastikan siapa yang meminta.'
@@ -300,7 +291,7 @@ for (const [mode, luar, n] of [
     await citizen.sees('Tidak dihapus', kata, 'Ajukan keberatan')
   })
 
-  testMode('an objection by SMS', async () => {
+  testInTurn('an objection by SMS', async () => {
     const warga = await createCitizen(regency, named('Pak Kaya'))
     const say = (text: string) => sms(`628111000010${n}`, text)
     assert.match(await say('tetangga sy kaya tp dapat pkh'), /Ketik SANGGAH/)
@@ -317,7 +308,7 @@ for (const [mode, luar, n] of [
     await assertSanggahan({ tiket, pin: '602914' }, warga, 'sms')
   })
 
-  testMode("an objection on paper is one case, with the log's promise on its receipt", async () => {
+  testInTurn("an objection on paper is one case, with the log's promise on its receipt", async () => {
     const warga = await createCitizen(regency, named('Pak Juragan'))
     await printFromFront('Cetak formulir sanggahan', /Formulir sanggahan/)
     const sheet = { ...seen, nomor: createNomorFormulir(), nama_lengkap: named('Pak Juragan') }
@@ -340,7 +331,7 @@ for (const [mode, luar, n] of [
     await assertSanggahan({ tiket, pin }, warga, 'kertas')
   })
 
-  testMode("an objection through a companion, with the log's promise", async () => {
+  testInTurn("an objection through a companion, with the log's promise", async () => {
     const warga = await createCitizen(regency, named('Bu Berada'))
     await citizen.page.goto(`${home}/pendamping`)
     await citizen.go('Sanggahan')
@@ -352,7 +343,7 @@ for (const [mode, luar, n] of [
     await assertSanggahan({ tiket, pin }, warga, 'web')
   })
 
-  testMode(
+  testInTurn(
     'a refusal names the criteria on the page, in the letter and by SMS, and is appealed by SMS',
     async () => {
       const kasus = await refuse(named('Bu Siti'))
@@ -380,7 +371,7 @@ for (const [mode, luar, n] of [
     },
   )
 
-  testMode('an appeal on paper; what the village may not see is typed in at the Dinas Sosial', async () => {
+  testInTurn('an appeal on paper; what the village may not see is typed in at the Dinas Sosial', async () => {
     const kasus = await refuse(named('Bu Tuti'), 'khusus')
     await printFromFront('Cetak formulir keberatan', /Formulir keberatan/)
     const sheet = {
@@ -404,7 +395,7 @@ for (const [mode, luar, n] of [
     await grant(kasus, 'kertas')
   })
 
-  testMode('an appeal through a companion', async () => {
+  testInTurn('an appeal through a companion', async () => {
     const ticket = await dampingi(regency, setara.berkas, ningsih, dampinganOf(named('Mbah Karto')))
     await visit(regency, ticket.perkara_id, 'asep')
     for (const ke of ['usul_tidak_layak', 'tidak_layak']) await verify(regency, ticket.perkara_id, ke)
@@ -418,7 +409,7 @@ for (const [mode, luar, n] of [
     await grant(ticket, 'web')
   })
 
-  testMode(
+  testInTurn(
     'who knows only their age learns nothing from the check, and gets their status at the counter',
     async () => {
       const nama_lengkap = named('Mbah Sarinem')
@@ -449,7 +440,7 @@ for (const [mode, luar, n] of [
     },
   )
 
-  testMode('a reactivation is finished only when BPJS has answered', async () => {
+  testInBoth('a reactivation is finished only when BPJS has answered', async () => {
     await createCitizen(regency, named('Pak Marto'))
     await citizen.page.goto(`${home}/usul?untuk=diri&minta=jaminan`)
     await citizen.go('Mulai')

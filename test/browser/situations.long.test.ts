@@ -7,7 +7,6 @@ import { tickedKriteria } from '../../src/core/penduduk/keluarga/keluarga.ts'
 import { findFakta } from '../../src/core/penduduk/open-individu.ts'
 import { recordHunian262 } from '../../src/core/penduduk/hunian/record-hunian.ts'
 import { recordKunjungan } from '../../src/benefits/kelayakan/record-kunjungan.ts'
-import { PIHAK } from '../../src/platform/db/installation/pihak.ts'
 import { uuidFrom } from '../../src/platform/lib/uuid.ts'
 import { openAkses } from '../../src/records/individu/akses.ts'
 import { joinKeluarga } from '../../src/records/individu/keluarga/change-keluarga.ts'
@@ -32,10 +31,10 @@ import {
   DESA,
   DESA_LAIN,
   type OfficerName,
-  runWithout,
 } from '../support/regency.ts'
 import { DOKUMEN_SAMPLE } from '../support/acts/without.ts'
 import { Clerk } from './clerk.ts'
+import { listSetUps } from './set-ups.ts'
 
 // What people report most, from the front page or their own case to the changed record.
 const testDb = await createTestDatabase()
@@ -67,10 +66,7 @@ interface Ticket {
 async function answer(fields: Readonly<Record<string, string>>, beside = ''): Promise<void> {
   await citizen.enter(fields)
   const field = beside || Object.keys(fields)[0]
-  const form = citizen.page.locator(
-    field ? `main form:has([name=${field}]:visible)` : 'main form[method=post]',
-  )
-  await citizen.press(form.locator('button').first())
+  await (field ? citizen.pressBy(field) : citizen.press('main form[method=post] button'))
 }
 
 /** From the front page to the question after who they are. */
@@ -169,14 +165,10 @@ async function visit({ keluarga_id }: Citizen, found: object): Promise<void> {
   await followWaiting(setara, actor('sistem'))
 }
 
-for (const [mode, luar, n] of [
-  ['with all parties', [], 1],
-  ['a regency on its own', PIHAK, 2],
-] as const) {
+for (const { n, testInBoth, testInTurn } of listSetUps(regency)) {
   const named = (nama: string) => `${nama} ${n === 1 ? 'Lestari' : 'Wijaya'}`
 
-  test(`${mode}: a mother and her child move to another village, and the grandfather stays`, async () => {
-    await runWithout(regency, luar)
+  testInTurn('a mother and her child move to another village, and the grandfather stays', async () => {
     const [ibu, anak, kakek] = await createFamily(named('Sari'))
     await begin('Perbaiki data saya', named('Ibu Sari'), { keliru: 'pindah' })
     await answer({ desa_lain: 'sukamaju', alamat_baru: 'Gang Mawar 5' })
@@ -205,7 +197,7 @@ for (const [mode, luar, n] of [
     )
   })
 
-  test(`${mode}: an address in another village is a move, and is never stored in the old one`, async () => {
+  testInTurn('an address in another village is a move, and is never stored in the old one', async () => {
     const warga = await createCitizen(regency, named('Pak Umar'))
     await begin('Perbaiki data saya', named('Pak Umar'), {
       keliru: 'alamat',
@@ -221,7 +213,7 @@ for (const [mode, luar, n] of [
     assert.deepEqual([kode_desa, alamat], [DESA_LAIN, 'RT 3'])
   })
 
-  test(`${mode}: a move to another regency is corrected only when it was carried out`, async () => {
+  testInBoth('a move to another regency is corrected only when it was carried out', async () => {
     const [ibu] = await createFamily(named('Tini'))
     const village = n === 1 ? '3301012001' : '3471011001'
     const tarno = n === 1 ? await appointElsewhere(regency, 'tarno', '3301') : null
@@ -259,88 +251,97 @@ for (const [mode, luar, n] of [
     )
   })
 
-  test(`${mode}: the facts behind a decile are shown and contested, visited, handed on and ranked again`, async () => {
-    const warga = await createCitizen(regency, named('Bu Darmi'))
-    const seen = {
-      ...tickedKriteria(['listrik_450']),
-      lantai_tanah: false,
-      keluarga_id: warga.keluarga_id,
-      lantai: 2,
-    }
-    const source = { sumber: 'dtsen', tanggal_sumber: '2025-03-01', kode_kabkota: '3201' }
-    await act(regency, 'sistem', (a) => recordHunian262(a, [{ ...seen, ...source }]))
-    await rank(warga, 7, '2026-07-01')
-    const key = await openOwnData(warga)
-    await citizen.sees('7 dari 10', 'Keadaan lain Lantai lebih baik dari semen kasar', 'Lantai: Keramik')
-    await citizen.unfold('Desil tidak sesuai')
-    await assertFit(citizen.page, 'own data')
-    await answer({ keadaan: 'lantai_tanah', isi: 'Rumah keramik itu milik majikan.' })
-    const ticket = await findReport(key)
-    const sent = { ...SURE, pengunjung_id: actor('asep').petugas_id ?? '' }
-    await openAtDesk(ticket)
-    await officer.sees('milik majikan', /Keadaannya, menurut orangnya Lantai tanah/, 'Desil 7')
-    await take('visitPerubahan.menunggu_kunjungan', sent)
-    await visit(warga, { hasil: 'tidak_ditemukan' })
-    await openAtDesk(ticket)
-    await take('visitPerubahan.menunggu_kunjungan', sent)
-    await visit(warga, { hasil: 'ditemui', kriteria: { lantai_tanah: true } })
-    await openAtDesk(ticket)
-    await officer.tick('Serahkan hasil kunjungan')
-    await officer.send({ kata: 'Diserahkan ke BPS dengan surat 460/12.' })
-    if (n === 1) await sitAs('ratna', '/petugas/desil')
-    if (n === 1) await officer.sees('menunggu peringkat baru: 1 keluarga', 'Lantai tanah')
-    await rank(warga, 6, '2026-10-01')
-    await followWaiting(setara, actor('sistem'))
-    await openOwn(key)
-    await citizen.sees('Tercatat Lantai rumah dari tanah')
-    await openReport()
-    await citizen.sees('Menunggu peringkat baru', 'surat 460/12')
-    await rank(warga, 2, '2026-11-10')
-    await followWaiting(setara, actor('sistem'))
-    await openOwn(key)
-    await citizen.sees('2 dari 10')
-    await openReport()
-    await citizen.sees('Peringkat baru sudah ada')
-    assert.doesNotMatch(await citizen.read(), /(?<!minta )diperbaiki|Sekarang tertulis/)
-  })
+  testInTurn(
+    'the facts behind a decile are shown and contested, visited, handed on and ranked again',
+    async () => {
+      const warga = await createCitizen(regency, named('Bu Darmi'))
+      const seen = {
+        ...tickedKriteria(['listrik_450']),
+        lantai_tanah: false,
+        keluarga_id: warga.keluarga_id,
+        lantai: 2,
+      }
+      const source = { sumber: 'dtsen', tanggal_sumber: '2025-03-01', kode_kabkota: '3201' }
+      await act(regency, 'sistem', (a) => recordHunian262(a, [{ ...seen, ...source }]))
+      await rank(warga, 7, '2026-07-01')
+      const key = await openOwnData(warga)
+      await citizen.sees('7 dari 10', 'Keadaan lain Lantai lebih baik dari semen kasar', 'Lantai: Keramik')
+      await citizen.unfold('Desil tidak sesuai')
+      await assertFit(citizen.page, 'own data')
+      await answer({ keadaan: 'lantai_tanah', isi: 'Rumah keramik itu milik majikan.' })
+      const ticket = await findReport(key)
+      const sent = { ...SURE, pengunjung_id: actor('asep').petugas_id ?? '' }
+      await openAtDesk(ticket)
+      await officer.sees('milik majikan', /Keadaannya, menurut orangnya Lantai tanah/, 'Desil 7')
+      await take('visitPerubahan.menunggu_kunjungan', sent)
+      await visit(warga, { hasil: 'tidak_ditemukan' })
+      await openAtDesk(ticket)
+      await take('visitPerubahan.menunggu_kunjungan', sent)
+      await visit(warga, { hasil: 'ditemui', kriteria: { lantai_tanah: true } })
+      await openAtDesk(ticket)
+      await officer.tick('Serahkan hasil kunjungan')
+      await officer.send({ kata: 'Diserahkan ke BPS dengan surat 460/12.' })
+      if (n === 1) await sitAs('ratna', '/petugas/desil')
+      if (n === 1) await officer.sees('menunggu peringkat baru: 1 keluarga', 'Lantai tanah')
+      await rank(warga, 6, '2026-10-01')
+      await followWaiting(setara, actor('sistem'))
+      await openOwn(key)
+      await citizen.sees('Tercatat Lantai rumah dari tanah')
+      await openReport()
+      await citizen.sees('Menunggu peringkat baru', 'surat 460/12')
+      await rank(warga, 2, '2026-11-10')
+      await followWaiting(setara, actor('sistem'))
+      await openOwn(key)
+      await citizen.sees('2 dari 10')
+      await openReport()
+      await citizen.sees('Peringkat baru sudah ada')
+      assert.doesNotMatch(await citizen.read(), /(?<!minta )diperbaiki|Sekarang tertulis/)
+    },
+  )
 
-  test(`${mode}: from the front page, a stranger reads nothing about the family whose decile they contest`, async () => {
-    await rank(await createCitizen(regency, named('Pak Haji')), 9, '2026-07-01')
-    await begin('Perbaiki data saya', named('Pak Haji'), { keliru: 'desil' })
-    await answer({ keadaan: 'tanpa_jamban' })
-    await answer({ kisah: '' })
-    const ticket = await finish()
-    await openOwn(ticket)
-    assert.doesNotMatch(await citizen.read(), /dari 10|Data di balik/)
-    await openAtDesk(ticket)
-    await officer.sees('Desil 9', 'Tidak punya jamban')
-  })
+  testInTurn(
+    'from the front page, a stranger reads nothing about the family whose decile they contest',
+    async () => {
+      await rank(await createCitizen(regency, named('Pak Haji')), 9, '2026-07-01')
+      await begin('Perbaiki data saya', named('Pak Haji'), { keliru: 'desil' })
+      await answer({ keadaan: 'tanpa_jamban' })
+      await answer({ kisah: '' })
+      const ticket = await finish()
+      await openOwn(ticket)
+      assert.doesNotMatch(await citizen.read(), /dari 10|Data di balik/)
+      await openAtDesk(ticket)
+      await officer.sees('Desil 9', 'Tidak punya jamban')
+    },
+  )
 
-  test(`${mode}: money that did not come has a person, an owner and a date, and is corrected only once it is paid`, async () => {
-    const warga = await createCitizen(regency, named('Bu Ningsih'))
-    await begin('Uang bantuan tidak sampai', named('Bu Ningsih'))
-    await answer({ kisah: 'PKH Oktober belum masuk.', telepon: '081234567890' })
-    const ticket = await finish()
-    await openOwn(ticket)
-    await citizen.sees('Ditangani oleh Petugas Dinas Sosial', 'paling lambat: 13 November 2026')
-    await openAtDesk(ticket)
-    await officer.sees('Yang tercatat', 'PKH Oktober belum masuk.', '081234567890')
-    await assert.rejects(take('checkPerubahan.diubah', { ...SURE, menurut: 'warga' }))
-    await officer.sees('belum berubah di register')
-    await take('tracePerubahan.ditelusuri', { kata: 'Ditanyakan ke BRI Cibinong.' })
-    await testDb.owner.query(
-      `insert into pembayaran (pembayaran_id, program, periode, keadaan, tanggal, jumlah, keluarga_id, berkas_id, kode_kabkota)
+  testInTurn(
+    'money that did not come has a person, an owner and a date, and is corrected only once it is paid',
+    async () => {
+      const warga = await createCitizen(regency, named('Bu Ningsih'))
+      await begin('Uang bantuan tidak sampai', named('Bu Ningsih'))
+      await answer({ kisah: 'PKH Oktober belum masuk.', telepon: '081234567890' })
+      const ticket = await finish()
+      await openOwn(ticket)
+      await citizen.sees('Ditangani oleh Petugas Dinas Sosial', 'paling lambat: 13 November 2026')
+      await openAtDesk(ticket)
+      await officer.sees('Yang tercatat', 'PKH Oktober belum masuk.', '081234567890')
+      await assert.rejects(take('checkPerubahan.diubah', { ...SURE, menurut: 'warga' }))
+      await officer.sees('belum berubah di register')
+      await take('tracePerubahan.ditelusuri', { kata: 'Ditanyakan ke BRI Cibinong.' })
+      await testDb.owner.query(
+        `insert into pembayaran (pembayaran_id, program, periode, keadaan, tanggal, jumlah, keluarga_id, berkas_id, kode_kabkota)
        values ($1, 'PKH', '2026-10', 'dibayar', '2026-11-10', 600000, $1, $1, '3201')`,
-      [warga.keluarga_id],
-    )
-    await openAtDesk(ticket)
-    await officer.sees('Laporan pembayaran')
-    await take('checkPerubahan.diubah', { ...SURE, menurut: 'warga' })
-    await openOwn(ticket)
-    await citizen.sees('Sekarang tertulis PKH Oktober 2026: menurut programnya dibayar Rp600.000')
-  })
+        [warga.keluarga_id],
+      )
+      await openAtDesk(ticket)
+      await officer.sees('Laporan pembayaran')
+      await take('checkPerubahan.diubah', { ...SURE, menurut: 'warga' })
+      await openOwn(ticket)
+      await citizen.sees('Sekarang tertulis PKH Oktober 2026: menurut programnya dibayar Rp600.000')
+    },
+  )
 
-  test(`${mode}: a NIK that somebody else's record holds comes back to its owner`, async () => {
+  testInTurn("a NIK that somebody else's record holds comes back to its owner", async () => {
     const nik = `320101570861000${n}`
     const [owner, other] = [
       await createCitizen(regency, named('Bu Asli')),
@@ -367,22 +368,25 @@ for (const [mode, luar, n] of [
     await citizen.sees(`Sekarang tertulis NIK: ${nik}`)
   })
 
-  test(`${mode}: a wrong flag is reported from the own page; an answer that changes nothing says so, and can be appealed`, async () => {
-    const key = await openOwnData(await createCitizen(regency, named('Mbah Kromo')))
-    await citizen.unfold('Uang tidak sampai')
-    await answer({ kolom: 'ditandai' })
-    await citizen.sees('Ceritakan dulu')
-    await answer({ isi: 'Saya disebut ikut judi online. Saya tidak punya HP.' })
-    const ticket = await findReport(key)
-    await openAtDesk(ticket)
-    await officer.sees('Keliru ditandai', 'dari halaman kasusnya sendiri')
-    await assertFit(officer.page, 'report')
-    await take('tracePerubahan.dijawab', { kata: 'Di register tidak ada tanda itu.' })
-    await openOwn(key)
-    await openReport()
-    await citizen.sees('Sudah dijawab', 'tidak ada tanda itu', 'Ajukan keberatan')
-    assert.doesNotMatch(await citizen.read(), /(?<!minta )diperbaiki|Sekarang tertulis/)
-  })
+  testInTurn(
+    'a wrong flag is reported from the own page; an answer that changes nothing says so, and can be appealed',
+    async () => {
+      const key = await openOwnData(await createCitizen(regency, named('Mbah Kromo')))
+      await citizen.unfold('Uang tidak sampai')
+      await answer({ kolom: 'ditandai' })
+      await citizen.sees('Ceritakan dulu')
+      await answer({ isi: 'Saya disebut ikut judi online. Saya tidak punya HP.' })
+      const ticket = await findReport(key)
+      await openAtDesk(ticket)
+      await officer.sees('Keliru ditandai', 'dari halaman kasusnya sendiri')
+      await assertFit(officer.page, 'report')
+      await take('tracePerubahan.dijawab', { kata: 'Di register tidak ada tanda itu.' })
+      await openOwn(key)
+      await openReport()
+      await citizen.sees('Sudah dijawab', 'tidak ada tanda itu', 'Ajukan keberatan')
+      assert.doesNotMatch(await citizen.read(), /(?<!minta )diperbaiki|Sekarang tertulis/)
+    },
+  )
 }
 
 test('at 320 px the header shows WhatsApp and SMS, and the rights page sends a bribe to the complaint', async () => {
