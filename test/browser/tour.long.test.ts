@@ -14,7 +14,7 @@ import { ALASAN_TIDAK_LAYAK } from '../../src/core/aturan/alasan.ts'
 import { API, type Daftar, type Ponsel } from '../../src/fieldwork/kiriman/protocol.ts'
 import { findNilaiInside } from '../../src/measures/indikator/find-indikator.ts'
 import { analyzeChanged } from '../support/analyze.ts'
-import { crawl } from '../support/pages/crawl.ts'
+import { crawl, shapeOf, traitsOf } from '../support/pages/crawl.ts'
 import { createTestDatabase, type TestDatabase } from '../support/database.ts'
 import { compareMonth } from '../support/recount/compare.ts'
 import { copyRows, type Rows } from '../support/recount/rows.ts'
@@ -27,6 +27,8 @@ import type { Page } from 'playwright-core'
 import type { Day } from '../../src/demo/simulasi/month/month.ts'
 import { runJobs, skipTo } from '../../src/main/demo/demo-clock.ts'
 import type { Setara } from '../../src/main/assembly/setara.ts'
+import { IS_FULL } from '../support/pairwise.ts'
+import { lendClock } from './quick-clock.ts'
 import { type Walk, walkTour } from './walk-tour.ts'
 import type { Totals } from '../../src/benefits/pembayaran/reconcile/totals.ts'
 import { sumBy } from '../../src/platform/lib/sum.ts'
@@ -96,12 +98,14 @@ let register: Played
 /** The register's rows as each month ended. */
 const ended = new Map<string, Map<string, Rows>>()
 let end = async () => {}
+let takeClockBack = () => {}
 before(async () => {
   testDb = await createTestDatabase()
   const made = createWholeApp(await createRegency(testDb), 'contoh', {}, state)
   ;({ app, routes, whole } = made)
   register = { app, setara: made.whole, owner: testDb.owner }
   address = await app.listen({ host: '127.0.0.1', port: 0 })
+  if (!IS_FULL) takeClockBack = lendClock(testDb)
   guest = walkTour(browser, address, GUEST)
   demo = await startDemo(whole, address, PLAN, async (next) => {
     day = next
@@ -121,10 +125,14 @@ before(async () => {
     await testDb.close()
   }
   played = await demo.played
+  takeClockBack()
   day = null
   await testDb.setJam(`${TODAY}T09:00:00+07:00`)
 })
-after(() => end())
+after(() => {
+  takeClockBack()
+  return end()
+})
 
 async function names(query: string): Promise<Set<string>> {
   const { rows } = await testDb.owner.query<{ nama: string }>(query)
@@ -141,7 +149,7 @@ async function enterEarly(): Promise<string> {
   for (;;) {
     const [cookie] = (await app.inject(doorOf('petugas_lapangan'))).cookies
     if (cookie) return cookie.value
-    await sleep(50)
+    await sleep(250)
   }
 }
 
@@ -525,6 +533,22 @@ test('a verifikator finds a normal day: many cases, most of them new and in time
   assert.ok(jumlah >= 12 && terlambat * 4 <= jumlah, `${terlambat} of ${jumlah} are late`)
 })
 
+const filtered = new Set<string>()
+
+/** Each role opens every page that it reaches. Further filters of a page are left out once another role has tried them. */
+function shareFilters(): (link: string) => boolean {
+  const paths = new Set<string>()
+  return (link) => {
+    const shape = shapeOf(link)
+    const [path = ''] = shape.split('?')
+    const traits = traitsOf(shape)
+    const isNew = IS_FULL || !paths.has(path) || traits.some((trait) => !filtered.has(trait))
+    paths.add(path)
+    for (const trait of traits) filtered.add(trait)
+    return isNew
+  }
+}
+
 // With a register behind them the pages' statements really run, which is what a cluster may refuse.
 for (const peran of ['publik', ...PERAN_PETUGAS])
   test(`${peran}: no page fails, nor any that it links to`, async () => {
@@ -541,6 +565,7 @@ for (const peran of ['publik', ...PERAN_PETUGAS])
       ? await crawl(app, [...own, ...cases.map(({ id }) => `/petugas/kasus/${id}`)], {
           cookies: { petugas: cookie.value },
           within: /^\/petugas\b/,
+          isWanted: shareFilters(),
         })
       : await crawl(app, own, { cookies: {}, within: /^\/(?!petugas|coba)/ })
     assert.ok(
@@ -567,13 +592,16 @@ test('who began the tour while the months were played saw how far they were, and
   assert.match(guestSaw, /Bulan Anda menyusul bulan contoh[^]*adegan \d+ dari \d+/)
 })
 
-/** One after the other, and each lets a month pass. The first visitor leaves the visit to the demo's officers, the second the verification. */
+/**
+ * One after the other, and each lets a month pass. The first visitor leaves the visit to the demo's officers, the second the
+ * verification. Without `--full` the first leaves both, and walks alone.
+ */
 const WALKS: readonly Walk[] = [
   {
     bahasa: 'en',
     nama: 'Mary Newcomer',
     periode: '2027-02',
-    eligible: /eligible|meet/i,
+    eligible: IS_FULL ? /eligible|meet/i : null,
     paid: /^My aid[^]*Paid for February 2027\s+Rp200[.,]000/,
   },
   {
@@ -585,7 +613,7 @@ const WALKS: readonly Walk[] = [
   },
 ]
 
-for (const walk of WALKS)
+for (const walk of IS_FULL ? WALKS : WALKS.slice(0, 1))
   test(`in ${walk.bahasa}: the Next button leads from one's own proposal to its payment, each step as the right person`, async () => {
     for await (const _ of walkTour(browser, address, walk)) assert.deepEqual(broken, [])
   })

@@ -118,7 +118,10 @@ async function propose(page: Page, nama_lengkap: string): Promise<{ tiket: strin
   }
   for (let pages = 0; !page.url().endsWith('/periksa'); pages++) {
     assert.ok(pages < 30, await read(page))
-    for (const [name, value] of Object.entries(answers)) {
+    const asked = await page.evaluate(() =>
+      [...document.querySelectorAll('main [name]')].map((one) => one.getAttribute('name')),
+    )
+    for (const [name, value] of Object.entries(answers).filter(([one]) => asked.includes(one))) {
       const choice = page.locator(`main :is([type=radio], [type=checkbox])[name="${name}"][value="${value}"]`)
       const field = page.locator(`main [name="${name}"]:visible`)
       if ((await choice.count()) > 0) await choice.check()

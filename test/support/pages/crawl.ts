@@ -8,6 +8,8 @@ interface Visitor {
   within: RegExp
   /** 1: a link for each filter is enough, where otherwise each pair of filters has one. */
   together?: 1 | 2
+  /** Asked about each link of a new shape. */
+  isWanted?: (link: string) => boolean
   /** Wraps each request, to measure it. The pages are then opened one at a time. */
   watch?: (open: () => Promise<Visit>) => Promise<Visit>
 }
@@ -42,7 +44,7 @@ export async function crawl(
       const traits = traitsOf(shapeOf(link), together)
       if (traits.every((trait) => shapes.has(trait))) continue
       for (const trait of traits) shapes.add(trait)
-      waiting.push(link)
+      if (visitor.isWanted?.(link) ?? true) waiting.push(link)
     }
   }
   return visits
