@@ -13,10 +13,10 @@ import { caseWeb } from '../support/citizen/case-web.ts'
 import { openChromium } from '../support/chromium.ts'
 import { root } from '../support/cluster.ts'
 import { createTestDatabase, type TestDatabase } from '../support/database.ts'
-import { findHtmlFaults } from '../support/pages/html.ts'
+import { findHtmlFaults, structureOf } from '../support/pages/html.ts'
 import { createRegency } from '../support/regency.ts'
 import { PAGE_STATES, SENT_PAGE_STATES, preparePages, submit, useCookies } from './states.ts'
-import { listPairwise } from '../support/pairwise.ts'
+import { IS_FULL, listPairwise } from '../support/pairwise.ts'
 
 const SMALL = { width: 320, height: 640 }
 /** A window of 1280 px with text at 200%. */
@@ -93,7 +93,8 @@ async function withPage<T>(options: BrowserContextOptions, use: (page: Page) => 
 
 test('each page in each language: valid HTML; axe finds nothing, A to AAA; sizes fit; nothing scrolls sideways at 320 px or with text at 200%', () =>
   visitAll({ viewport: SMALL }, async (page, name, answer) => {
-    assert.deepEqual(findHtmlFaults(await answer.text()), [], name)
+    const sent = await answer.text()
+    assert.deepEqual(findHtmlFaults(sent), [], name)
     await assertFit(page, name)
     await assertSizes(page, name)
     await page.setViewportSize(ENLARGED)
@@ -101,10 +102,14 @@ test('each page in each language: valid HTML; axe finds nothing, A to AAA; sizes
     await page.setViewportSize(SMALL)
     if (name === 'petugas') return // officers' pages keep their language in a cookie
     const others = BAHASA.filter((one) => one !== 'id')
-    for (const [bahasa, size] of listPairwise(NAMES.indexOf(name), others, [SMALL, ENLARGED])) {
+    const nomor = NAMES.indexOf(name)
+    for (const [bahasa, size] of listPairwise(nomor, others, [SMALL, ENLARGED])) {
       const html = await askIn(bahasa, page, answer)
       assert.match(html, new RegExp(`<html lang="${bahasa}"`))
       assert.deepEqual(findHtmlFaults(html), [], `${bahasa} ${name}`)
+      // the languages take turns at being drawn, unless one has other elements
+      const isTurn = IS_FULL || name === 'depan' || bahasa === others[nomor % others.length]
+      if (!isTurn && structureOf(html).main === structureOf(sent).main) continue
       // the frame is the same on all pages of a language, and sizes in all languages
       await assertHtmlFits(page, html, `${bahasa} ${name}`, name === 'depan' ? 'html' : 'main', size)
     }

@@ -21,6 +21,7 @@ import { answerQuestions, Reader } from '../support/browser.ts'
 import { assertFit } from '../support/axe.ts'
 import { caseWeb } from '../support/citizen/case-web.ts'
 import { addAuthenticator, findPort } from '../support/outside/authenticator.ts'
+import { IS_FULL } from '../support/pairwise.ts'
 import { openChromium } from '../support/chromium.ts'
 import { createTestDatabase } from '../support/database.ts'
 import { act, createRegency, WINDOW_OPEN } from '../support/regency.ts'
@@ -319,7 +320,7 @@ test('a visitor who is not signed in can neither send nor see anything', async (
   assert.equal(sent.statusCode, 401)
 })
 
-test('every page in every language: axe finds nothing, nothing scrolls sideways', async () => {
+test('every page, and the languages in turn: axe finds nothing, nothing scrolls sideways', async () => {
   const { kode } = await addPendamping(setara, {
     nama: 'Bu Ningsih',
     lembaga: 'Rumah Singgah Melati',
@@ -340,8 +341,9 @@ test('every page in every language: axe finds nothing, nothing scrolls sideways'
     '/laporan',
     '/lembaga',
   ].map((path) => `/pendamping${path}`)
-  for (const bahasa of BAHASA)
-    for (const path of [...paths, '/kasus/cabut']) {
+  const others = BAHASA.filter((one) => one !== 'id')
+  for (const [n, path] of [...paths, '/kasus/cabut'].entries())
+    for (const bahasa of ['id' as const, ...others.filter((_, at) => IS_FULL || at === n % others.length)]) {
       const answer = await seen.goto(asal.origin + addressOf(bahasa, path))
       assert.equal(answer?.status(), 200)
       assert.equal(new URL(seen.url()).pathname, addressOf(bahasa, path), 'still signed in')

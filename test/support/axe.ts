@@ -4,6 +4,7 @@ import { fileURLToPath } from 'node:url'
 import axe from 'axe-core'
 import type { Browser, Page } from 'playwright-core'
 import { structureOf } from './pages/html.ts'
+import { IS_FULL } from './pairwise.ts'
 
 /** WCAG 2.2, levels A to AAA, and axe's own best practices. */
 const RULES = ['wcag2a', 'wcag2aa', 'wcag2aaa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice']
@@ -14,7 +15,9 @@ const SOURCE = readFileSync(fileURLToPath(import.meta.resolve('axe-core/axe.min.
 /** The rules whose result depends on the colour scheme. */
 const COLOURS = ['color-contrast', 'color-contrast-enhanced', 'link-in-text-block']
 
-/** All rules but those. */
+const SCHEMES = ['dark', 'light'] as const
+
+/** All rules but those of colours. */
 const PLAIN = axe
   .getRules(RULES)
   .map(({ ruleId }) => ruleId)
@@ -79,18 +82,25 @@ export function overflowPx(page: Page): Promise<number> {
  * language either.
  */
 const known = new Set<string>()
+/** The same for whole pages, with their language and width. */
+const knownWhole = new Set<string>()
+/** Elements, with their classes, whose colours have been checked in both schemes. */
+const coloured = new Set<string>()
 
 /**
- * Asserts that axe finds nothing and that the page does not scroll sideways. Colours are checked in light and dark on pages in
- * Indonesian, because they don't depend on the language; those of a frame that is around many pages, once. `main`: only the page's
- * own part, where the frame is the same as on others that are looked at whole.
+ * Asserts that axe finds nothing and that the page does not scroll sideways. Colours are checked on pages in Indonesian, because
+ * they don't depend on the language; those of a frame that is around many pages, once. `main`: only the page's own part, where the
+ * frame is the same as on others that are looked at whole.
  */
 export async function assertFit(page: Page, name: string, within: 'html' | 'main' = 'html'): Promise<void> {
   // a click returns when the next page begins to arrive
   await page.waitForLoadState('domcontentloaded')
   const html = await page.evaluate<string>(SEEN)
-  if (within === 'html' || !known.has(structureOf(html).main))
+  const { main, frame } = structureOf(html)
+  const whole = [page.viewportSize()?.width, /<html[^>]*>/.exec(html), frame, main].join()
+  if (within === 'html' ? !knownWhole.has(whole) : !known.has(main))
     await assertNoViolations(await putOnDesk(page, html), html, name, within)
+  if (within === 'html') knownWhole.add(whole)
   const over = await overflowPx(page)
   assert.ok(over <= 0, `${name} scrolls sideways by ${over} px`)
 }
@@ -125,10 +135,17 @@ async function assertNoViolations(
   assert.deepEqual(await findViolations(desk, PLAIN, within), [], name)
   known.add(main)
   if (within === 'main' || !html.includes('<html lang="id"')) return
-  for (const colorScheme of ['dark', 'light'] as const) {
+  const elements = main
+    .split('\n')
+    .map((one) => `${/^\w*/.exec(one)?.[0]} ${/ class="[^"]*"/.exec(one)?.[0]}`)
+  const isNew = !known.has(frame) || elements.some((one) => !coloured.has(one))
+  // a page of known elements takes one scheme, always the same
+  const schemes = SCHEMES.filter((_, at) => IS_FULL || isNew || at === main.length % SCHEMES.length)
+  for (const colorScheme of schemes) {
     await desk.emulateMedia({ colorScheme })
     const found = await findViolations(desk, COLOURS, known.has(frame) ? 'main' : 'html')
     assert.deepEqual(found, [], `${name}, ${colorScheme}`)
   }
   known.add(frame)
+  for (const one of elements) coloured.add(one)
 }
