@@ -10,6 +10,7 @@ import { openChromium } from '../support/chromium.ts'
 import { remove, root } from '../support/cluster.ts'
 import { runCommand } from '../support/command.ts'
 import { freshHome } from '../support/operation/launch.ts'
+import { IS_FULL } from '../support/pairwise.ts'
 import type { Order } from './alone-worker.ts'
 import { Clerk } from './clerk.ts'
 
@@ -17,6 +18,9 @@ type Env = Readonly<Record<string, string>>
 
 /** In the order of the questions: the clock, the regency, who runs the machine, the address, services, the administrator. */
 const ANSWERS = ['', '3201', 'Deni, Diskominfo', '0812 3456 7890', '', '', 'Lilis Suryani', 'SK 821/1/2026']
+
+/** As in the tests' own databases, a statement keeps its first plan: few rows need no better one. */
+const PLANS: Env = IS_FULL ? {} : { PGOPTIONS: '-c plan_cache_mode=force_generic_plan' }
 
 /** Runs `setara pasang` for an office on its own, or with a village's answers. Returns what it wrote. */
 async function install(env: Env, village?: readonly string[]): Promise<string> {
@@ -82,7 +86,10 @@ export async function openSite(firstDay: string, program?: string, village?: rea
     worker = await start('test/browser/alone-worker.ts', [], env)
     earlier.push(first)
   }
-  const [server, browser] = await Promise.all([start('src/main/cli.ts', ['server'], env), openChromium()])
+  const [server, browser] = await Promise.all([
+    start('src/main/cli.ts', ['server'], { ...env, ...PLANS }),
+    openChromium(),
+  ])
   const people = new Map<string, Clerk>()
 
   return {

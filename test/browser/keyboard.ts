@@ -8,6 +8,8 @@ const MOST_TABS = 150
 export class Typist {
   readonly page: Page
   readonly #address: string
+  /** Puts the focus on the last stop before a goal, and presses Tab only from there: each key costs a frame. */
+  jumps = false
 
   constructor(page: Page, address: string) {
     this.page = page
@@ -119,7 +121,7 @@ export class Typist {
   async reach(found: Locator): Promise<void> {
     const goals = await this.#findGoals(found)
     for (let n = 0; n < MOST_TABS; n++) {
-      const at = await goals.evaluate(lookAround, STOPS)
+      const at = await goals.evaluate(lookAround, { stops: STOPS, jumps: this.jumps })
       if (at.isGoal) return
       // the first link of each page jumps over the menu
       if (at.isSkipLink) await this.page.keyboard.press('Enter')
@@ -165,16 +167,19 @@ export class Typist {
 const STOPS = 'a[href], button, select, textarea, summary, input:not([type=radio])'
 
 /** In the page: is one of these elements reached? Otherwise, after how many stops at the earliest? */
-function lookAround(goals: (SVGElement | HTMLElement)[], stops: string) {
+function lookAround(
+  goals: (SVGElement | HTMLElement)[],
+  { stops, jumps }: { stops: string; jumps: boolean },
+) {
   const { activeElement: one } = document
   const isGoal = goals.some((goal) => goal === one)
   const isPastMenu = !!document.querySelector('main')?.contains(goals[0] ?? null)
-  const isSkipLink = isPastMenu && !!one?.matches('a[href="#isi"]')
+  const isSkipLink = !jumps && isPastMenu && !!one?.matches('a[href="#isi"]')
   if (isGoal || isSkipLink || !one) return { isGoal, isSkipLink, stops: 1 }
   const isAfter = (other: Element, element: Element) =>
     (other.compareDocumentPosition(element) & Node.DOCUMENT_POSITION_FOLLOWING) !== 0
   const next = goals.find((goal) => isAfter(one, goal))
-  const between = [...document.querySelectorAll(stops)].filter(
+  const between = [...document.querySelectorAll<HTMLElement>(stops)].filter(
     (element) =>
       next &&
       isAfter(one, element) &&
@@ -182,5 +187,7 @@ function lookAround(goals: (SVGElement | HTMLElement)[], stops: string) {
       !element.matches(':disabled') &&
       element.checkVisibility(),
   )
-  return { isGoal, isSkipLink, stops: between.length + 1 }
+  const last = jumps ? between.at(-1) : undefined
+  last?.focus()
+  return { isGoal, isSkipLink, stops: last === document.activeElement ? 1 : between.length + 1 }
 }

@@ -14,6 +14,7 @@ import { startDukcapil } from '../../src/demo/simulasi/dukcapil/dukcapil-server.
 import { openChromium } from '../support/chromium.ts'
 import { createTestDatabase } from '../support/database.ts'
 import { drainQueue } from '../support/operation/queue.ts'
+import { IS_FULL } from '../support/pairwise.ts'
 import { createWholeApp } from '../support/whole-app.ts'
 import { Typist } from './keyboard.ts'
 
@@ -76,6 +77,8 @@ export async function openOffice() {
   /** An officer starts to work, and signs in again if the session has ended. */
   async function at(nama: string): Promise<Typist> {
     const officer = people.get(nama) ?? (await Typist.sitDown(browser, address))
+    // each officer's first sitting presses every Tab
+    officer.jumps = !IS_FULL && people.has(nama)
     people.set(nama, officer)
     await officer.open('/petugas')
     if (!officer.page.url().endsWith('/masuk')) return officer

@@ -5,6 +5,7 @@ import { parse } from 'csv-parse/sync'
 import { csvLine } from '../../src/platform/lib/formats/csv/csv-write.ts'
 import { assertFit } from '../support/axe.ts'
 import { readBoldText } from '../support/files/pdf-text.ts'
+import { IS_FULL } from '../support/pairwise.ts'
 import { at, confirmOffice, DESA, importRegister, invite, useLink } from './alone-office.ts'
 import { openSite } from './alone-site.ts'
 import type { Clerk } from './clerk.ts'
@@ -28,10 +29,20 @@ const REGISTER = [
   `${cardOf('Karto')},3201014101900001,Tini,1990-01-01,P,anak,Jl. Melati 3,${DESA}`,
 ].join('\n')
 
+const bookmarks = new Map<string, string>()
+
+/** Takes the way from the home page once, and then its address. `--full` takes the way each time. */
 async function open(officer: string, program: string): Promise<Clerk> {
-  const clerk = await at(site, officer)
-  if (officer === 'Rina') await clerk.page.setViewportSize({ width: 360, height: 640 })
+  const clerk = await site.browserOf(officer)
+  const { page } = clerk
+  const bookmark = bookmarks.get(`${officer} ${program}`)
+  if (bookmark) await page.goto(bookmark)
+  // a session may have ended
+  if (page.url() === bookmark) return clerk
+  await at(site, officer)
+  if (officer === 'Rina') await page.setViewportSize({ width: 360, height: 640 })
   await clerk.go('Program', program)
+  if (!IS_FULL && !page.url().includes('?')) bookmarks.set(`${officer} ${program}`, page.url())
   return clerk
 }
 

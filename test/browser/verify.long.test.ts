@@ -8,6 +8,7 @@ import { inBench } from '../../src/channels/office/forms/bench.tsx'
 import { ALASAN_TIDAK_LAYAK } from '../../src/core/aturan/alasan.ts'
 import { loadWilayah } from '../../src/core/wilayah/wilayah.ts'
 import { createCase, readCase } from '../support/cases.ts'
+import { IS_FULL } from '../support/pairwise.ts'
 import { openChromium } from '../support/chromium.ts'
 import { createTestDatabase } from '../support/database.ts'
 import { createOfficeApp, doorsOf, tokenOf } from '../support/office-client.ts'
@@ -65,8 +66,8 @@ async function press(page: Page, ...keys: readonly string[]): Promise<void> {
   await page.waitForLoadState()
 }
 
-test('a verifikator decides twenty prepared cases with two keys each, and each is a separate decision', async () => {
-  const names = Array.from({ length: 20 }, (_, n) => `Warga ${String.fromCodePoint(65 + n)}`)
+test('a verifikator decides prepared cases with two keys each, and each is a separate decision', async () => {
+  const names = Array.from({ length: IS_FULL ? 20 : 5 }, (_, n) => `Warga ${String.fromCodePoint(65 + n)}`)
   const cases = new Map<string, string>()
   for (const name of names)
     cases.set(name, (await createCase(regency, name, 'terverifikasi_lapangan')).perkara_id)
