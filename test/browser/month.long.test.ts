@@ -101,7 +101,8 @@ test('Siti uploads the file of her village', async () => {
   await siti.press('Kirim berkas')
   await siti.press('Periksa dan simpan')
   await office.work()
-  await siti.page.getByText('Usulan baru').waitFor()
+  // while the file is stored, the page counts none
+  await siti.page.locator('main', { hasText: /Usulan baru\s*[1-9]/ }).waitFor()
   assert.match(await siti.read(), /Usulan baru\s+3/, 'the page follows by itself')
 })
 
