@@ -36,9 +36,8 @@ async function open(officer: string, program: string): Promise<Clerk> {
   const clerk = await site.browserOf(officer)
   const { page } = clerk
   const bookmark = bookmarks.get(`${officer} ${program}`)
-  if (bookmark) await page.goto(bookmark)
   // a session may have ended
-  if (page.url() === bookmark) return clerk
+  if (bookmark && (await page.goto(bookmark))?.ok() && page.url() === bookmark) return clerk
   await at(site, officer)
   if (officer === 'Rina') await page.setViewportSize({ width: 360, height: 640 })
   await clerk.go('Program', program)
