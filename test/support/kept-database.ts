@@ -1,4 +1,4 @@
-// A lane keeps one database from file to file, with its connections and their plans.
+// A lane keeps its databases from file to file, with their connections and plans.
 import pg from 'pg'
 import { createSequenceClock } from './clock.ts'
 import type { TestDatabase } from './database.ts'
@@ -14,13 +14,15 @@ const FILLED = `select oid::regclass::text as name, pg_relation_size(oid)::float
 /** Deleted rows keep their room, because `vacuum` and `truncate` would drop plans. */
 const MOST_BYTES = 16 * 2 ** 20
 
-let spare: (() => TestDatabase) | undefined
+/** Twins need two registers. Each further one would hold its connections for little use. */
+const MOST_SPARES = 2
 
-/** The database that an earlier file of this lane has left empty. */
+/** The last was closed last, and has the most plans. */
+const spares: (() => TestDatabase)[] = []
+
+/** A database that an earlier file of this lane has left empty. */
 export function takeKeptDatabase(): TestDatabase | undefined {
-  const found = spare?.()
-  spare = undefined
-  return found
+  return spares.pop()?.()
 }
 
 /** Closing the returned database empties it for the next file. If that would not make it as new, it is dropped, and the log says why. */
@@ -37,10 +39,10 @@ export async function keepDatabase(testDb: TestDatabase, adminUrl: string): Prom
   const lend = (): TestDatabase => {
     let closing: Promise<void> | undefined
     const close = async () => {
-      const obstacle = spare ? 'the lane has one' : await empty().catch(String)
-      if (obstacle === undefined && !spare) spare = lend
+      const obstacle = await empty().catch(String)
+      if (obstacle === undefined && spares.length < MOST_SPARES) spares.push(lend)
       else {
-        console.log(`The database is not kept: ${obstacle ?? 'the lane has one'}.`)
+        console.log(`The database is not kept: ${obstacle ?? 'the lane has enough'}.`)
         await drop()
       }
     }
