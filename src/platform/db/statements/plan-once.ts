@@ -35,7 +35,7 @@ export function markKeeps(keeps: Keeps | undefined): RawBuilder<unknown> {
 export interface PlanOptions {
   /**
    * For a database whose tables stay small, as in tests: any plan will do there. Its connections prepare every
-   * statement but bulk work and passes over a regency, keep more of them, and outlive their temporary tables.
+   * statement but bulk work and those under a profile that forbids plans, keep more of them, and outlive their temporary tables.
    */
   hasFewRows?: boolean
 }
