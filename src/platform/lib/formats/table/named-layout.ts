@@ -68,9 +68,7 @@ function matchLayout(layout: NamedLayout, door: Door, headings: readonly string[
 }
 
 function matchColumns(layout: NamedLayout, headings: readonly string[]): (LayoutColumn | undefined)[] {
-  const byKey = new Map<string, LayoutColumn>()
-  for (const column of [...(layout.unread ?? []).map((heading) => ({ heading, as: '' })), ...layout.columns])
-    for (const name of namesOf(column)) byKey.set(headingKey(name), column)
+  const byKey = indexes.getOrInsertComputed(layout, indexColumns)
   const whole = headings.map((heading) => byKey.get(headingKey(heading)))
   const all = whole.map((column, n) => {
     if (column || !layout.grouped) return column
@@ -79,6 +77,14 @@ function matchColumns(layout: NamedLayout, headings: readonly string[]): (Layout
   })
   // a heading that stands twice is the layout's only once
   return all.map((column, n) => (all.indexOf(column) === n ? column : undefined))
+}
+
+const indexes = new WeakMap<NamedLayout, ReadonlyMap<string, LayoutColumn>>()
+
+/** A layout's columns by the key of each of their names. */
+function indexColumns({ unread = [], columns }: NamedLayout): Map<string, LayoutColumn> {
+  const all: LayoutColumn[] = [...unread.map((heading) => ({ heading, as: '' })), ...columns]
+  return new Map(all.flatMap((column) => namesOf(column).map((name) => [headingKey(name), column] as const)))
 }
 
 /** A file may leave out a heading's remark. A remark of its own may change the meaning, and makes it another heading. */
