@@ -36,6 +36,8 @@ interface Kept {
   expiry: NodeJS.Timeout
 }
 
+type Batches = AsyncIterable<FileRecord[]> | Iterable<FileRecord[]>
+
 const workbooks = new Map<string, Kept>()
 
 /**
@@ -77,7 +79,7 @@ async function* readKept(
   kept: Kept,
   n: number,
   key: KeyObject,
-  parse: () => Promise<AsyncIterable<FileRecord[]> | []>,
+  parse: () => Promise<Batches>,
 ): AsyncGenerator<FileRecord[]> {
   const sheet = (kept.sheets[n] ??= { batches: [], count: 0, isWhole: false })
   let given = 0
@@ -111,7 +113,7 @@ function isUsual({ cells }: FileRecord): boolean {
 }
 
 /** A parser gives a few dozen records at a time, and each sealed batch has a cost. Those before a fault still come. */
-async function* gatherRecords(batches: AsyncIterable<FileRecord[]> | []): AsyncGenerator<FileRecord[]> {
+async function* gatherRecords(batches: Batches): AsyncGenerator<FileRecord[]> {
   let gathered: FileRecord[] = []
   try {
     for await (const batch of batches) {
