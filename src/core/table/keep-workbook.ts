@@ -1,4 +1,5 @@
 // A workbook is opened again for its sheet, its review and its storing, and parsing it costs more than any of them.
+import { AsyncLocalStorage } from 'node:async_hooks'
 import { createSecretKey, hash, type KeyObject } from 'node:crypto'
 import { zstdCompressSync, zstdDecompressSync } from 'node:zlib'
 import { seal, unseal } from '../../platform/keys/cipher.ts'
@@ -39,6 +40,8 @@ interface Kept {
 type Batches = AsyncIterable<FileRecord[]> | Iterable<FileRecord[]>
 
 const workbooks = new Map<string, Kept>()
+/** A timer would hold on to its request, and so to the uploaded bytes. */
+const outsideRequest = AsyncLocalStorage.snapshot()
 
 /**
  * What `parse` makes of these bytes, from the records that earlier readers have parsed. They are encrypted with a key that
@@ -61,7 +64,7 @@ export async function keepWorkbook(bytes: Buffer, parse: () => Promise<TableFile
 }
 
 function beginKeeping(name: string, key: KeyObject, file: TableFile): Kept {
-  const expiry = setTimeout(() => forget(name), KEPT_MS).unref()
+  const expiry = outsideRequest(() => setTimeout(forget, KEPT_MS, name).unref())
   const kept: Kept = { outline: pack(key, file), sheets: [], size: 0, expiry }
   forget(name)
   workbooks.set(name, kept)
