@@ -8,7 +8,7 @@ const require = createRequire(import.meta.url)
 export const ESBUILD_VERSION = require('esbuild/package.json').version
 
 /** What `npm pack` has compiled, by `nameCompiled`. */
-export const SHIPPED = join(import.meta.dirname, '..', 'dist')
+export const SHIPPED = join(import.meta.dirname, '..', 'compiled')
 
 /** The name of a module's compiled code. It follows from the source, so a changed file is compiled anew. */
 export function nameCompiled(name, text) {
@@ -19,5 +19,6 @@ export function nameCompiled(name, text) {
 export function compileModule(sourcefile, text, sourcemap = false) {
   const loader = sourcefile.endsWith('.tsx') ? 'tsx' : 'ts'
   const options = { loader, format: 'esm', target: 'node26', sourcemap, sourcefile }
-  return require('esbuild').transformSync(text, { ...options, jsx: 'automatic', jsxImportSource: 'preact' }).code
+  return require('esbuild').transformSync(text, { ...options, jsx: 'automatic', jsxImportSource: 'preact' })
+    .code
 }

@@ -39,7 +39,11 @@ registerHooks({
     const isOurs = url.endsWith('.tsx') || (isPackage && url.startsWith(SOURCE) && url.endsWith('.ts'))
     if (!isOurs) return nextLoad(url, context)
     const path = fileURLToPath(url)
-    return { format: 'module', source: findCode(basename(path), readFileSync(path, 'utf8')), shortCircuit: true }
+    return {
+      format: 'module',
+      source: findCode(basename(path), readFileSync(path, 'utf8')),
+      shortCircuit: true,
+    }
   },
 })
 
