@@ -1,3 +1,4 @@
+// @ts-check
 // Compiles our modules for tsx-hook.mjs, and beforehand for the npm package.
 import { createHash } from 'node:crypto'
 import { createRequire } from 'node:module'
@@ -10,12 +11,22 @@ export const ESBUILD_VERSION = require('esbuild/package.json').version
 /** What `npm pack` has compiled, by `nameCompiled`. */
 export const SHIPPED = join(import.meta.dirname, '..', 'compiled')
 
-/** The name of a module's compiled code. It follows from the source, so a changed file is compiled anew. */
+/**
+ * The name of a module's compiled code. It follows from the source, so a changed file is compiled anew.
+ * @param {string} name
+ * @param {string} text
+ */
 export function nameCompiled(name, text) {
   return `${createHash('sha256').update(name).update(text).digest('hex')}.js`
 }
 
-/** esbuild is loaded only here, because a start that finds everything compiled does not need it. */
+/**
+ * esbuild is loaded only here, because a start that finds everything compiled does not need it.
+ * @param {string} sourcefile
+ * @param {string} text
+ * @param {false | 'inline'} sourcemap
+ * @returns {string}
+ */
 export function compileModule(sourcefile, text, sourcemap = false) {
   const loader = sourcefile.endsWith('.tsx') ? 'tsx' : 'ts'
   const options = { loader, format: 'esm', target: 'node26', sourcemap, sourcefile }

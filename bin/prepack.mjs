@@ -1,3 +1,4 @@
+// @ts-check
 // Before `npm pack`.
 import { globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { stripTypeScriptTypes } from 'node:module'

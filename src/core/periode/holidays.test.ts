@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
-import { buildHolidays } from './build-holidays.ts'
+import { buildHolidays } from '../../../test/support/repository/build-holidays.ts'
 import { HOLIDAYS_FILE } from './holidays.ts'
 
 test('the shipped holidays are those that the library computes', () => {
@@ -10,6 +10,6 @@ test('the shipped holidays are those that the library computes', () => {
     assert.deepEqual(
       lines.filter((line) => line.startsWith(`${year}-`)),
       buildHolidays(year),
-      'run: node src/core/periode/build-holidays.ts',
+      'run: node test/support/repository/build-holidays.ts',
     )
 })

@@ -8,7 +8,7 @@ const NAMES: Readonly<Record<string, string>> = { '27 Rajab': 'Isra Mikraj Nabi 
 
 /**
  * Indonesia's public holidays of a year, as lines of data/hari-libur.tsv. The library has every country and 47 MB, so only
- * that file is shipped. `node src/core/periode/build-holidays.ts` writes it; a test fails when it is out of date.
+ * that file is shipped. `node test/support/repository/build-holidays.ts` writes it; a test fails when it is out of date.
  */
 export function buildHolidays(year: number): string[] {
   const calendar = new Holidays('ID', { languages: ['id'], types: ['public'] })
