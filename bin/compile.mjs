@@ -9,7 +9,7 @@ const require = createRequire(import.meta.url)
 export const ESBUILD_VERSION = require('esbuild/package.json').version
 
 /** What `npm pack` has compiled, by `nameCompiled`. */
-export const SHIPPED = join(import.meta.dirname, '..', 'compiled')
+export const COMPILED_FOLDER = join(import.meta.dirname, '..', 'compiled')
 
 /**
  * The name of a module's compiled code. It follows from the source, so a changed file is compiled anew.

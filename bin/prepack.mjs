@@ -10,13 +10,13 @@ import { install, root } from './setup.mjs'
 install(process.stderr)
 
 // Compiling 3,000 modules would take most of the first start.
-const { compileModule, nameCompiled, SHIPPED } = await import('./compile.mjs')
-rmSync(SHIPPED, { recursive: true, force: true })
-mkdirSync(SHIPPED)
+const { compileModule, nameCompiled, COMPILED_FOLDER } = await import('./compile.mjs')
+rmSync(COMPILED_FOLDER, { recursive: true, force: true })
+mkdirSync(COMPILED_FOLDER)
 for (const path of globSync('src/**/*.{ts,tsx}', { cwd: root })) {
   if (/\.test\.|-for-test\.|\.d\.ts$/.test(path)) continue
   const [name, text] = [basename(path), readFileSync(join(root, path), 'utf8')]
   // types become spaces, so a stack trace has the lines of the source
   const code = name.endsWith('.ts') ? stripTypeScriptTypes(text) : compileModule(name, text)
-  writeFileSync(join(SHIPPED, nameCompiled(name, text)), code)
+  writeFileSync(join(COMPILED_FOLDER, nameCompiled(name, text)), code)
 }

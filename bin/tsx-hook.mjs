@@ -5,7 +5,7 @@ import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
 import { flushCompileCache, registerHooks } from 'node:module'
 import { basename, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { compileModule, ESBUILD_VERSION, nameCompiled, SHIPPED } from './compile.mjs'
+import { compileModule, ESBUILD_VERSION, nameCompiled, COMPILED_FOLDER } from './compile.mjs'
 
 /** A source map is twice as large as its code and stays in memory, so there is one only with --enable-source-maps. */
 const sourcemap = process.sourceMapsEnabled && 'inline'
@@ -57,7 +57,7 @@ function resolvePackage(specifier, context, nextResolve) {
 
 function findCode(name, text) {
   const file = nameCompiled(name, text)
-  const shipped = isPackage && !sourcemap ? read(join(SHIPPED, file)) : null
+  const shipped = isPackage && !sourcemap ? read(join(COMPILED_FOLDER, file)) : null
   return shipped ?? read(join(cache, file)) ?? keep(join(cache, file), compileModule(name, text, sourcemap))
 }
 

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { readFile } from 'node:fs/promises'
 import type { Browser, Locator, Page } from 'playwright-core'
 import { addAuthenticator } from '../support/outside/authenticator.ts'
-import { click, clickFirst, fill, find, listSeen, type Spot, type Wanted } from './hand.ts'
+import { click, clickFirst, fillField, find, listSeen, type Spot, type WantedElement } from './hand.ts'
 
 /** What no reader should meet: the key of a sentence, a name from the program, a value that was not filled in. */
 const RAW = /(?<![\w/@.-])(?:[a-z]{3,}\.[a-z]+[_A-Z.]\w+|[a-z]{3,}[A-Z][a-z]{3,}\w*|undefined|NaN)\b|\{\w+\}/
@@ -57,7 +57,7 @@ export class Clerk {
   async enter(fields: Readonly<Record<string, string>>): Promise<void> {
     for (const [name, value] of Object.entries(fields)) {
       const selector = `main :is([name="${name}"], [name$=".${name}"])`
-      if (await fill(this.page, selector, value)) continue
+      if (await fillField(this.page, selector, value)) continue
       const all = this.page.locator(`${selector}:visible`)
       const [kind] = await all.evaluateAll((found) => found.map((one) => (one as HTMLInputElement).type))
       if (kind === undefined) assert.fail(`no field ${name} on ${this.page.url()}:\n${await this.read()}`)
@@ -91,7 +91,7 @@ export class Clerk {
 
   /** Looks for somebody with the search box of every page, and opens their family as a clerk at the counter does. */
   async findFamily(nama: string): Promise<void> {
-    assert.ok(await fill(this.page, '.find input[name=nama]', nama))
+    assert.ok(await fillField(this.page, '.find input[name=nama]', nama))
     await Promise.all([this.page.waitForEvent('load'), this.page.keyboard.press('Enter')])
     await this.go(nama, 'Orangnya datang')
   }
@@ -154,7 +154,7 @@ export class Clerk {
   /** The whole words, perhaps with a count, go before a beginning; the page goes before its menu, and both before a fold. */
   async #find(words: string, beside?: string): Promise<Spot> {
     const start = `^\\s*${words.replace(/[()?.]/g, '\\$&')}`
-    const choices = [`${start}[\\s\\d+·]*$`, start].flatMap((source): Wanted[] =>
+    const choices = [`${start}[\\s\\d+·]*$`, start].flatMap((source): WantedElement[] =>
       beside === undefined
         ? [
             { selector: 'main :is(a, button)', text: [source] },
@@ -170,7 +170,7 @@ export class Clerk {
     return this.#find(words)
   }
 
-  async #get(wanted: Wanted): Promise<Spot> {
+  async #get(wanted: WantedElement): Promise<Spot> {
     const found = await find(this.page, [wanted])
     return found?.spot ?? assert.fail(`no ${wanted.selector} on ${this.page.url()}:\n${await this.read()}`)
   }

@@ -9,7 +9,7 @@ export interface Spot {
   point: { x: number; y: number } | null
 }
 
-export interface Wanted {
+export interface WantedElement {
   selector: string
   /** The source of an expression for its text, and its flags. */
   text?: readonly [source: string, flags?: string]
@@ -22,14 +22,17 @@ export interface Wanted {
 }
 
 /** Clicks the first such element in sight. False if there is none. */
-export async function clickFirst(page: Page, wanted: Wanted): Promise<boolean> {
+export async function clickFirst(page: Page, wanted: WantedElement): Promise<boolean> {
   const found = await find(page, [wanted])
   if (found) await click(page, found.spot)
   return found !== null
 }
 
 /** The first element in sight, trying these choices in turn. */
-export function find(page: Page, choices: readonly Wanted[]): Promise<{ choice: number; spot: Spot } | null> {
+export function find(
+  page: Page,
+  choices: readonly WantedElement[],
+): Promise<{ choice: number; spot: Spot } | null> {
   return inPage(page, findSpot, choices)
 }
 
@@ -39,7 +42,7 @@ export async function click(page: Page, { nth, point }: Spot): Promise<void> {
 }
 
 /** Gives the field in sight this value. False if there is none, or it does not take the value at once. */
-export async function fill(page: Page, selector: string, value: string): Promise<boolean> {
+export async function fillField(page: Page, selector: string, value: string): Promise<boolean> {
   const next = await inPage(page, prepareField, { selector, value })
   if (next === 'type') await page.keyboard.insertText(value)
   else if (typeof next === 'object') await click(page, next)
@@ -65,7 +68,7 @@ function selectSeen(selector: string, within: ParentNode = document): HTMLElemen
   })
 }
 
-function selectWanted({ selector, text = [''], beside, field, over }: Wanted): HTMLElement[] {
+function selectWanted({ selector, text = [''], beside, field, over }: WantedElement): HTMLElement[] {
   const pattern = new RegExp(text[0], text[1])
   const all = selectSeen(selector).filter((one) => pattern.test(one.textContent))
   if (field !== undefined)
@@ -100,7 +103,7 @@ async function aim(element: HTMLElement): Promise<Spot> {
   return { nth, point: null }
 }
 
-async function findSpot(choices: readonly Wanted[]) {
+async function findSpot(choices: readonly WantedElement[]) {
   for (const [choice, wanted] of choices.entries()) {
     const [element] = selectWanted(wanted)
     if (element) return { choice, spot: await aim(element) }

@@ -1,6 +1,6 @@
 import { test } from 'node:test'
 import { PIHAK } from '../../src/platform/db/installation/pihak.ts'
-import { IS_FULL } from '../support/pairwise.ts'
+import { isInTurn } from '../support/turns.ts'
 import { type Regency, runWithout } from '../support/regency.ts'
 
 type Story = (title: string, play: () => Promise<void>) => void
@@ -25,7 +25,7 @@ export function listSetUps(regency: Regency): SetUp[] {
     let turn: number = n
     const testInTurn: Story = (title, play) => {
       turn += 1
-      if (IS_FULL || turn % 2 === 0) testInBoth(title, play)
+      if (isInTurn(turn, 0)) testInBoth(title, play)
     }
     return { n, testInBoth, testInTurn }
   })

@@ -11,7 +11,7 @@ import { runUnranked } from '../../../src/records/individu/ranking/unranked-stor
 import { runTakeBack, TAKE_BACK_JOB } from '../../../src/intake/impor/take-back/run-take-back.ts'
 import { runIdle } from '../../../src/records/padan/pemadanan-jobs.ts'
 import { loadWilayah } from '../../../src/core/wilayah/wilayah.ts'
-import { type Jobs, runJobs } from '../operation/queue.ts'
+import { type Jobs, runWithoutWorker } from '../operation/queue.ts'
 import { actor, type OfficerName, type Regency } from '../regency.ts'
 import { ANSWERS_JOB, followAnswers } from '../../../src/intake/impor/compare/follow-answers.ts'
 
@@ -44,7 +44,7 @@ export async function createImporClient(regency: Regency) {
     form: (payload: string, nama: OfficerName = 'rina', url = '/petugas/impor') =>
       post(url, payload, nama, 'multipart/form-data; boundary=--batas'),
     drain: (more: Jobs = {}) =>
-      runJobs(regency.testDb, {
+      runWithoutWorker(regency.testDb, {
         ...more,
         [IMPOR_JOB]: (isi) => continueImpor(deps, actor('sistem'), isi),
         [ANSWERS_JOB]: (isi) => followAnswers(deps, isi),

@@ -26,7 +26,7 @@ const TAKE_NEXT = `delete from graphile_worker._private_jobs j using graphile_wo
   returning t.identifier as nama, j.payload as isi`
 
 /** Runs the enqueued jobs in the queue's order until none is left. It saves a worker's new connections and its polling. */
-export async function runJobs({ owner }: Pick<TestDatabase, 'owner'>, jobs: Jobs): Promise<void> {
+export async function runWithoutWorker({ owner }: Pick<TestDatabase, 'owner'>, jobs: Jobs): Promise<void> {
   for (;;) {
     const [next] = (await owner.query<{ nama: string; isi: unknown }>(TAKE_NEXT)).rows
     if (!next) return
