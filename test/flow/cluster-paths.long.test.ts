@@ -37,7 +37,10 @@ test('sign-in, an act, a case page and the public log write no table that needs 
   assert.equal(await office.visit(kasus.perkara_id), 200)
   assert.equal((await openCase(app, kasus)).statusCode, 200)
   await log.sequence()
-  const sent = mock.calls.map(({ arguments: [query] }) => Object(query).text ?? query).join('\n')
+  const sent = mock.calls
+    .flatMap(({ arguments: [query] }) => Object(query).statements ?? query)
+    .map((one) => one.text ?? one)
+    .join('\n')
   const written = [...sent.matchAll(/\b(?:insert into|update|delete from) "?(\w+)/g)].map(
     ([, table = '']) => table,
   )

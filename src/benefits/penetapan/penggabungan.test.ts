@@ -22,7 +22,7 @@ async function determine(): Promise<string[]> {
   let lines: { individu_id: string; alasan: string }[] = []
   const undo = new Error('undo')
   const run = act(regency, 'lestari', async (a) => {
-    await enterValues(a.tx, { 'app.tetap': SCOPE.kode_kabkota })
+    enterValues(a.tx, { 'app.tetap': SCOPE.kode_kabkota })
     await readFacts(a, SCOPE, await findRules(a, SCOPE))
     await insertDtks(a, SCOPE)
     lines = (await sql<(typeof lines)[0]>`select individu_id, alasan from penetapan_butir`.execute(a.tx)).rows

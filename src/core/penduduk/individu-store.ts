@@ -43,7 +43,7 @@ export async function createIndividuBulk(
   )
   // an outside role sees the protected people whom it enters, to store the rest of their form
   const hidden = rows.flatMap((row) => (row.protection_level === 'tersegel' ? row.individu_id : []))
-  if (!seesProtected(act.actor)) await enterScope(act, SCOPE.alsoPeople(hidden))
+  if (!seesProtected(act.actor)) enterScope(act, SCOPE.alsoPeople(hidden))
   return claimNikBulk(
     act,
     rows.flatMap(({ nik }, n) => {

@@ -1,6 +1,6 @@
 import type { Act } from '../../platform/audit/act.ts'
 import { nameConstraint, problemOfDatabase } from '../../platform/db/constraint.ts'
-import { withSavepoint } from '../../platform/db/session.ts'
+import { withSavepoint } from '../../platform/db/session-connection.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 
 /** Runs acts. When one refuses, their writes are undone, the transaction goes on, and the Problem is returned. */

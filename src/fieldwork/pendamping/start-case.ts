@@ -70,7 +70,7 @@ export async function startDampingan(
       if (!made || !place || !receipt) throw new Error('a proposal without a receipt')
       rows.push(await sealConsent(act, pendamping, one, { ...made, ...place, tiket: receipt.tiket }))
     }
-    await enterScope(act, SCOPE.pendamping(pendamping.pendamping_id))
+    enterScope(act, SCOPE.pendamping(pendamping.pendamping_id))
     await insertPersetujuan(act, rows)
     for (const { perkara_id } of receipts) await recordMaker(act, pendamping, perkara_id)
     return receipts

@@ -90,7 +90,7 @@ async function tellStalled(run: ImporRun, impor: Impor, onProgress: Progress): P
   // the lock may be on the import's own row
   await run
     .act(async (act) => {
-      await limitLockWaits(act, LOCK_WAIT)
+      limitLockWaits(act, LOCK_WAIT)
       await markStuck(act, impor)
     })
     .catch(() => {})
@@ -121,7 +121,7 @@ async function storeAfter(
     const written = list.map(({ read }) => read)
     await lanes.add(new Set(list.flatMap(keysOf)), async ({ before, isTaken }) => {
       const storeOne = async (act: Act): Promise<void> => {
-        await limitLockWaits(act, LOCK_WAIT)
+        limitLockWaits(act, LOCK_WAIT)
         await lockRow(act, impor, last)
         reset(list, written, await findMasks(act, impor, first + 1, last))
         const file = { impor, ...columns }

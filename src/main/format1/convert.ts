@@ -1,11 +1,12 @@
-import { Kysely, PostgresDialect, sql } from 'kysely'
+import { sql } from 'kysely'
 import pg from 'pg'
 import type { Act } from '../../platform/audit/act.ts'
+import { openKysely } from '../../platform/db/pool.ts'
+import { transact } from '../../platform/db/transact.ts'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
 import { NASIONAL } from '../../platform/audit/entry.ts'
 import { LaunchProblem } from '../../platform/db/launch-problem.ts'
 import { splitSql } from '../../platform/db/statements/split-sql.ts'
-import type { DB } from '../../platform/db/schema/tables.ts'
 import type { Tx } from '../../platform/db/transaction.ts'
 import { derive } from '../../platform/keys/derive.ts'
 import { keepFormerPinKey } from '../../platform/keys/key-file.ts'
@@ -66,9 +67,9 @@ export async function convertRegister(
   // As the owner, because the policies allow only rows of this moment and this session. Keys and checks hold as always.
   const pool = new pg.Pool({ connectionString: setara.urls.setara_migrasi, max: 1 })
   pool.on('error', () => {}).on('connect', (client) => client.on('error', () => {}))
-  const owner = new Kysely<DB>({ dialect: new PostgresDialect({ pool }) })
+  const owner = openKysely(pool)
   try {
-    return await owner.transaction().execute(async (tx) => {
+    return await transact(owner, async (tx) => {
       await sql`select pg_advisory_xact_lock(${CONVERT_LOCK})`.execute(tx)
       const work = {
         old,

@@ -1,14 +1,15 @@
 import { createHash, randomBytes } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
-import { Kysely, PostgresDialect, sql } from 'kysely'
+import { sql } from 'kysely'
 import pg from 'pg'
 import { type Static, Type } from 'typebox'
 import { Value } from 'typebox/value'
 import type { Entry } from '../../platform/cadangan/bundle.ts'
+import { openKysely } from '../../platform/db/pool.ts'
+import { transact } from '../../platform/db/transact.ts'
 import { COLUMNS } from '../../platform/db/schema/columns.ts'
 import { LaunchProblem } from '../../platform/db/launch-problem.ts'
 import { withClient } from '../../platform/db/prepare-database.ts'
-import type { DB } from '../../platform/db/schema/tables.ts'
 import type { Tx } from '../../platform/db/transaction.ts'
 import { withPlan } from '../../platform/db/plans.ts'
 import { KodeKabkota, PeriodeDaftar } from '../../core/perkara/fields.ts'
@@ -63,9 +64,9 @@ export async function computeSalinan(adminUrl: string, entries: AsyncGenerator<E
   )
   const pool = new pg.Pool({ connectionString: url.href, max: 1 })
   pool.on('error', () => {}) // the statement that needs the connection fails by itself
-  const db = new Kysely<DB>({ dialect: new PostgresDialect({ pool }) })
+  const db = openKysely(pool)
   try {
-    return await db.transaction().execute((tx) => withPlan({ tx }, 'decision', () => compute(tx, entries)))
+    return await transact(db, (tx) => withPlan({ tx }, 'decision', () => compute(tx, entries)))
   } finally {
     await db.destroy()
   }

@@ -89,7 +89,7 @@ export function runBulkAct<T>(deps: ActDeps, actor: Actor, fn: (act: Act) => Pro
  */
 async function widenVillageAdmin(act: Act): Promise<Act> {
   if (act.actor.peran !== 'admin_kabkota' || !isVillageRegister(act)) return act
-  await enterScope(act, SCOPE.protected)
+  enterScope(act, SCOPE.protected)
   return { ...act, actor: { ...act.actor, seesProtected: true } }
 }
 

@@ -1,12 +1,14 @@
-import { type RawBuilder, sql } from 'kysely'
+import { type Kysely, type RawBuilder, sql } from 'kysely'
+import type { DB } from './schema/tables.ts'
+import { readSession } from './session.ts'
 import type { Tx } from './transaction.ts'
 import { markRegency } from './statements/route-statements.ts'
 
 let citus: boolean | undefined
 
 /** True when the server is part of a Citus cluster. Asked once per process, because a process uses one server. */
-export async function isCitus(tx: Tx): Promise<boolean> {
-  citus ??= (await sql`select from pg_extension where extname = 'citus'`.execute(tx)).rows.length > 0
+export async function isCitus(db: Kysely<DB>): Promise<boolean> {
+  citus ??= (await sql`select from pg_extension where extname = 'citus'`.execute(db)).rows.length > 0
   return citus
 }
 
@@ -14,9 +16,6 @@ export async function isCitus(tx: Tx): Promise<boolean> {
 export function isKnownCitus(): boolean {
   return citus === true
 }
-
-/** On Citus: the value of `app.kabkota` in each transaction. */
-const scopes = new WeakMap<Tx, string>()
 
 const narrowed = new WeakMap<Tx, readonly string[]>()
 
@@ -27,14 +26,14 @@ export function narrowNation(tx: Tx, regencies: readonly string[]): void {
 
 const narrowedScopes = new WeakMap<Tx, readonly string[]>()
 
-/** The same for any scope of more than one regency, from the next `routeScope` on. */
+/** The same for any scope of more than one regency. */
 export function narrowScopes(tx: Tx, regencies: readonly string[]): void {
   narrowedScopes.set(tx, regencies)
 }
 
 /** On Citus: the regency of a session that sees only one. Otherwise null. */
 export function findOnlyRegency(tx: Tx): string | null {
-  const kode = scopes.get(tx) ?? ''
+  const kode = isKnownCitus() ? (readSession(tx)['app.kabkota'] ?? '') : ''
   return /^\d{4}$/.test(kode) ? kode : null
 }
 
@@ -56,9 +55,8 @@ export function fence(tx: Tx): RawBuilder<unknown> {
   return isKnownCitus() && findOnlyRegency(tx) === null ? sql`` : sql`offset 0`
 }
 
-/** On Citus: notes a transaction's new scope, and returns the mark by which its connection names the regency in statements. */
-export function routeScope(tx: Tx, kabkota: string | undefined): RawBuilder<unknown> {
-  if (kabkota !== undefined) scopes.set(tx, kabkota)
-  const routed = scopes.get(tx) === '*' ? narrowed.get(tx) : findOnlyRegency(tx)
-  return sql.raw(markRegency(routed ?? narrowedScopes.get(tx) ?? null))
+/** On Citus: the mark by which a transaction's connection names the session's regency in statements. */
+export function routeScope(tx: Tx): string {
+  const routed = readSession(tx)['app.kabkota'] === '*' ? narrowed.get(tx) : findOnlyRegency(tx)
+  return markRegency(routed ?? narrowedScopes.get(tx) ?? null)
 }

@@ -1,5 +1,5 @@
 import { sql } from 'kysely'
-import { isKnownCitus, narrowScopes, routeScope } from './citus.ts'
+import { narrowScopes } from './citus.ts'
 import { findReach, hasOutage, inReach, isInReach, WorkerDown } from './outage.ts'
 import type { Tx } from './transaction.ts'
 
@@ -9,13 +9,12 @@ const kept = new WeakSet<Tx>()
  * During an outage, the rest of this transaction takes the lost regencies for empty. It fails if one of them is `needed`.
  * Whatever follows somebody into another regency must then ask `isCutOff`.
  */
-export async function keepToReach(tx: Tx, needed: readonly string[] = []): Promise<void> {
+export function keepToReach(tx: Tx, needed: readonly string[] = []): void {
   if (needed.some((kode) => !isInReach(tx, kode))) throw new WorkerDown()
   const reachable = findReach(tx)
   if (!reachable || kept.has(tx)) return
   kept.add(tx)
   narrowScopes(tx, reachable)
-  if (isKnownCitus()) await sql`${routeScope(tx, undefined)} select 1`.execute(tx)
 }
 
 export function isKeptToReach(tx: Tx): boolean {

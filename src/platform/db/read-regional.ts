@@ -1,5 +1,5 @@
 import type pg from 'pg'
-import { blockOf } from './session.ts'
+import { blockOf } from './session-connection.ts'
 
 /** Reads regional tables of all regions as the system, on a worker's connection and without an act. */
 export async function readRegional<Row>(

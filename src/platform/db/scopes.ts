@@ -146,8 +146,8 @@ export function withScope<T>({ tx }: { tx: Tx }, scope: Scope, fn: () => Promise
 }
 
 /** Enters a `SCOPE` for the rest of the transaction. */
-export function enterScope({ tx }: { tx: Tx }, scope: Scope): Promise<void> {
-  return enterValues(tx, valuesOf(tx, scope))
+export function enterScope({ tx }: { tx: Tx }, scope: Scope): void {
+  enterValues(tx, valuesOf(tx, scope))
 }
 
 /**

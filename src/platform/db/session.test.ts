@@ -7,7 +7,8 @@ import { act, createCitizen, createRegency } from '../../../test/support/regency
 import type { Act } from '../audit/act.ts'
 import { withPlan, withTimeout } from './plans.ts'
 import { enterScope, SCOPE, withScope } from './scopes.ts'
-import { withSavepoint } from './session.ts'
+import { readTogether } from './session.ts'
+import { withSavepoint } from './session-connection.ts'
 
 const testDb = await createTestDatabase({ hasRealPlans: true })
 after(() => testDb.close())
@@ -104,10 +105,73 @@ test('a planner profile has the same settings inside another as alone', () =>
 
 test('an entered scope outlasts the call around it, but not a savepoint that is rolled back', () =>
   act(regency, 'rina', async (a) => {
-    const enter = () => enterScope(a, SCOPE.alsoPeople([hidden.individu_id]))
+    const enter = async () => enterScope(a, SCOPE.alsoPeople([hidden.individu_id]))
     const refused = withSavepoint(a.tx, () => enter().then(() => Promise.reject(new RangeError('refused'))))
     await assert.rejects(refused, RangeError)
     assert.equal((await readSettings(a))['app.individu'], '')
     await withScope(a, SCOPE.protected, enter)
     assert.equal((await readSettings(a))['app.individu'], hidden.individu_id)
   }))
+
+test('a part that is read beside a wider one sees no more than alone, and leaves nothing behind', () =>
+  act(regency, 'rina', async (a) => {
+    const before = await readSettings(a)
+    const countTwice = async () => [await countPeople(a), await countPeople(a)]
+    const counts = await readTogether(a, {
+      wide: () => withScope(a, SCOPE.protected, countTwice),
+      own: countTwice,
+      entered: () => {
+        enterScope(a, SCOPE.alsoPeople([hidden.individu_id]))
+        return countTwice()
+      },
+      nested: () =>
+        withScope(a, SCOPE.protected, () =>
+          readTogether(a, [() => withScope(a, SCOPE.publicList, () => countPeople(a)), () => countPeople(a)]),
+        ),
+    })
+    assert.deepEqual(counts, { wide: [2, 2], own: [1, 1], entered: [2, 2], nested: [1, 2] })
+    assert.deepEqual(await readSettings(a), before)
+  }))
+
+test('parts that are read together have the settings that each has alone', async () => {
+  const part = fc.array(fc.constantFrom(...LAYERS), { maxLength: 3 })
+  const property = fc.property(fc.array(part, { minLength: 2, maxLength: 4 }), (parts) =>
+    act(regency, 'rina', async (a) => {
+      const reads = parts.map((layers) => async () => {
+        const seen: unknown[] = []
+        const nest = async (depth: number): Promise<void> => {
+          await layers[depth]?.(a, () => nest(depth + 1))
+          seen.push(await readSettings(a))
+        }
+        await nest(0)
+        return seen
+      })
+      const together = await readTogether(a, reads)
+      for (const [at, read] of reads.entries()) assert.deepEqual(together[at], await read())
+    }),
+  )
+  await fc.assert(property, { numRuns: 40, seed: 1 })
+})
+
+test('a part that fails is the error of all, and nothing of the transaction stays', async () => {
+  await testDb.owner.query('create table bersama (n int); grant insert on bersama to public')
+  const run = act(regency, 'rina', (a) =>
+    readTogether(a, [
+      () => sql`insert into bersama values (1)`.execute(a.tx),
+      () => sql`select 1 / ${0}::int`.execute(a.tx),
+      () => sql`select 1; select 2`.execute(a.tx),
+    ]),
+  )
+  await assert.rejects(run, { code: '22012' })
+  assert.equal((await testDb.owner.query('select from bersama')).rowCount, 0)
+  assert.equal(await act(regency, 'rina', countPeople), 1)
+})
+
+test('a transaction that has ended runs no statement, and one whose error was swallowed does not commit', async () => {
+  const ended = await act(regency, 'rina', async (a) => a)
+  await assert.rejects(countPeople(ended), /has ended/)
+  await assert.rejects(
+    act(regency, 'rina', (a) => sql`select 1 / 0`.execute(a.tx).catch(() => null)),
+    /abort/i,
+  )
+})

@@ -8,8 +8,10 @@ import type { Database } from './pool.ts'
 import type { DB } from './schema/tables.ts'
 import { followProtection } from './follow-protection.ts'
 import { levelOf } from './protection.ts'
-import { beginSession } from './session.ts'
+import { enterValues } from './session.ts'
 import { writeMarks } from './stale/write-marks.ts'
+import { PLAN_ONCE } from './statements/plan-once.ts'
+import { transact } from './transact.ts'
 
 /** Functions that write take this type, so that a connection pool is not accepted. */
 export type Tx = Transaction<DB>
@@ -84,33 +86,42 @@ export async function runTx<T>(
   if (actor.petugas_id !== null && outage.isAway(actor.kabkota)) throw new WorkerDown()
   try {
     return await inSpan(`transaksi ${actor.peran}`, () =>
-      (actor.isWaiting ? db.petugas : poolOf(db, actor.peran))
-        .transaction()
-        .setIsolationLevel(isolation)
-        .execute(async (tx) => {
+      transact(
+        actor.isWaiting ? db.petugas : poolOf(db, actor.peran),
+        async (tx) => {
           noteReach(tx, actor.reach ?? outage.reachable)
           if (actor.reach) narrowNation(tx, actor.reach)
-          const { now, luar, layanan, unstaffed } = await beginSession<{
-            now: Date
-            luar: Pihak[]
-            layanan: string[]
-            unstaffed: string[]
-          }>(tx, sessionSettings(actor), sql`${BEGINNING}, ${unstaffedSql(actor)} as unstaffed`)
+          enterValues(tx, sessionSettings(actor))
+          const { now, luar, layanan, unstaffed } = await readBeginning(tx, actor)
           const result = await fn(tx, now, luar, layanan, unstaffed)
           await followProtection(tx)
           await writeMarks(tx, now)
           return result
-        }),
+        },
+        isolation,
+      ),
     )
   } catch (error) {
     throw nameConstraint(error)
   }
 }
 
-const BEGINNING = sql`jam() as now, array(select pihak from pihak_luar) as luar,
-  array(select kode_wilayah from layanan) as layanan`
+interface Beginning {
+  now: Date
+  luar: Pihak[]
+  layanan: string[]
+  unstaffed: string[]
+}
 
-/** The system goes on with what is stored anywhere. The codes are literals, because on Citus this statement takes no parameters. */
+async function readBeginning(tx: Tx, actor: Actor): Promise<Beginning> {
+  const { rows } = await sql<Beginning>`${PLAN_ONCE} select jam() as now,
+    array(select pihak from pihak_luar) as luar, array(select kode_wilayah from layanan) as layanan,
+    ${unstaffedSql(actor)} as unstaffed`.execute(tx)
+  if (!rows[0]) throw new Error('the clock gave no row')
+  return rows[0]
+}
+
+/** The system goes on with what is stored anywhere. */
 function unstaffedSql({ peran, kabkota }: Actor): RawBuilder<unknown> {
   const codes = kabkota.split(',').filter((kode) => /^[0-9]{4}$/.test(kode))
   if (peran === 'sistem' || (kabkota !== '*' && codes.length === 0)) return sql`'{}'::text[]`

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto'
 import { sql } from 'kysely'
 import { isKnownCitus } from '../db/citus.ts'
+import { transact } from '../db/transact.ts'
 import type { Tx } from '../db/transaction.ts'
 import { enterScope, SCOPE } from '../db/scopes.ts'
 import { Problem } from '../lib/problem.ts'
@@ -101,8 +102,8 @@ export function isErasedFile(error: unknown): boolean {
 
 async function asSystem<T>({ pekerja }: FileDb, scope: string, fn: (tx: Tx) => Promise<T>): Promise<T> {
   if (pekerja.isTransaction) return fn(pekerja as Tx)
-  return pekerja.transaction().execute(async (tx) => {
-    await enterScope({ tx }, SCOPE.filesOf(scope))
+  return transact(pekerja, (tx) => {
+    enterScope({ tx }, SCOPE.filesOf(scope))
     return fn(tx)
   })
 }
@@ -111,7 +112,7 @@ async function asSystem<T>({ pekerja }: FileDb, scope: string, fn: (tx: Tx) => P
 async function widenToKey(act: KeyAct, kunci_id: string): Promise<void> {
   for (const wider of [NATION, '*']) {
     if (await findFileKey(act, kunci_id)) return
-    await enterScope(act, SCOPE.filesOf(wider))
+    enterScope(act, SCOPE.filesOf(wider))
   }
 }
 

@@ -1,8 +1,10 @@
 import pg from 'pg'
+import { RoundTrip } from '../../../src/platform/db/statements/round-trip.ts'
 
 /** What the database did. These counts do not depend on the machine or its load. */
 export interface Work {
   /** Round trips from the program. */
+  trips: number
   statements: number
   /** Plans that were made, also inside functions. */
   plans: number
@@ -30,13 +32,18 @@ export async function countWork(
   const warm = await watchClients(async () => {
     for (let call = 0; call < warmUp; call += 1) await run(call)
   })
-  const clients = [...new Set(warm)]
+  const clients = [...new Set(warm.clients)]
   // What happens beside a call only adds: the server drops all plans once for a change in another database, an idle
   // connection reports its earlier reads late, or the pool opens a new one.
   const first = await countOnce(owner, clients, () => run(warmUp))
   const second = await countOnce(owner, clients, () => run(warmUp + 1))
   const least = (name: keyof Work) => Math.min(first[name], second[name])
-  return { statements: least('statements'), plans: least('plans'), buffers: least('buffers') }
+  return {
+    trips: least('trips'),
+    statements: least('statements'),
+    plans: least('plans'),
+    buffers: least('buffers'),
+  }
 }
 
 async function countOnce(
@@ -51,10 +58,10 @@ async function countOnce(
   for (const client of clients) client.on('notice', hear)
   const before = await readBuffers(owner, clients)
   await tellOpen(clients, 'set debug_print_plan = on; set client_min_messages = log')
-  const { length: statements } = await watchClients(run)
+  const { clients: used, statements } = await watchClients(run)
   await tellOpen(clients, 'reset debug_print_plan; reset client_min_messages')
   for (const client of clients) client.off('notice', hear)
-  return { statements, plans, buffers: (await readBuffers(owner, clients)) - before }
+  return { trips: used.length, statements, plans, buffers: (await readBuffers(owner, clients)) - before }
 }
 
 /** Returns a function that counts the buffers of one call. Nothing else may use the database between its calls. */
@@ -64,7 +71,7 @@ export async function openBufferCounter(
   let total = await readBuffers(owner, [])
   return async (run) => {
     const before = total
-    total = await readBuffers(owner, [...new Set(await watchClients(run))])
+    total = await readBuffers(owner, [...new Set((await watchClients(run)).clients)])
     return total - before
   }
 }
@@ -107,23 +114,24 @@ export async function countTrips(run: () => Promise<unknown>): Promise<Trips> {
   // The names of one commit differ in the number of the connection, which is their last part.
   const prepared = said.flatMap((text) => /^issuing PREPARE TRANSACTION '(.+)_\d+'/.exec(text)?.[1] ?? [])
   return {
-    statements: used.length,
+    statements: used.statements,
     toWorkers: said.filter((text) => text.startsWith('issuing ')).length,
     multiShard: said.filter((text) => text.startsWith('multi-task query')).length,
     twoPhase: new Set(prepared).size,
   }
 }
 
-/** The connection of each statement that is sent while `run` runs. What `before` sends is not counted. */
+/** The connection of each round trip while `run` runs. What `before` sends is not counted. */
 async function watchClients(
   run: () => Promise<unknown>,
   before?: (client: pg.Client, send: (text: string) => void) => void,
-): Promise<pg.Client[]> {
-  const used: pg.Client[] = []
+): Promise<{ clients: pg.Client[]; statements: number }> {
+  const used = { clients: [] as pg.Client[], statements: 0 }
   const { prototype } = pg.Client
   const query: (...given: unknown[]) => unknown = Reflect.get(prototype, 'query')
   Reflect.set(prototype, 'query', function (this: pg.Client, ...given: unknown[]) {
-    used.push(this)
+    used.clients.push(this)
+    used.statements += given[0] instanceof RoundTrip ? given[0].statements.length : 1
     before?.(this, (text) => query.call(this, text))
     return query.apply(this, given)
   })

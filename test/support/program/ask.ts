@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
-import { Kysely, PostgresDialect } from 'kysely'
 import pg from 'pg'
-import type { DB } from '../../../src/platform/db/schema/tables.ts'
 import type { Tx } from '../../../src/platform/db/transaction.ts'
+import { openKysely } from '../../../src/platform/db/pool.ts'
+import { transact } from '../../../src/platform/db/transact.ts'
 import { type Answer, answerOf } from '../../../src/benefits/program/rules/answer.ts'
 import { findKnown } from '../../../src/benefits/program/facts/known.ts'
 import { PROGRAMS } from '../../../src/core/aturan/load-programs.ts'
@@ -16,14 +16,14 @@ export async function openFamilies() {
   const pool = new pg.Pool({ connectionString: testDb.url('setara_migrasi'), max: 1 })
   // the database may be dropped before the server has seen the end of the connection
   pool.on('connect', (client) => client.on('error', () => {}))
-  const owner = new Kysely<DB>({ dialect: new PostgresDialect({ pool }) })
+  const owner = openKysely(pool)
   await testDb.owner.query(DROP_PROOFS)
   return {
     /** Runs a question about these families in a transaction that is rolled back. */
     async among<T>(families: readonly MadeFamily[], ask: (tx: Tx) => Promise<T>): Promise<T> {
       const answers: T[] = []
       const enough = new Error('rolled back')
-      const run = owner.transaction().execute(async (tx) => {
+      const run = transact(owner, async (tx) => {
         await writeFamilies(tx, KEYSTORE, families)
         answers.push(await ask(tx))
         throw enough

@@ -1,7 +1,7 @@
 import { type Static, type TObject, Type } from 'typebox'
 import type { Act } from '../../../platform/audit/act.ts'
 import { seesProtected } from '../../../platform/db/protection.ts'
-import { withTrial } from '../../../platform/db/session.ts'
+import { withTrial } from '../../../platform/db/session-connection.ts'
 import { TableProblem } from '../../../platform/lib/formats/table/table-problem.ts'
 import { isOpenQuestion } from '../../../platform/lib/formats/table/table-question.ts'
 import { say } from '../../../platform/lib/language.ts'

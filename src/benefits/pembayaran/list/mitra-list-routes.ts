@@ -77,7 +77,7 @@ export function addMitraListRoutes(app: FastifyInstance, deps: ActDeps & { findM
     const regencies = written.map(({ kode_kabkota }) => kode_kabkota)
     await runAct(deps, SISTEM, (act) => requireSettled(act, { mitra_id: pengambil_id, program }, regencies))
     await run(async (act) => {
-      await keepToReach(act.tx)
+      keepToReach(act.tx)
       await noteTaken(act, taken, written, { pengambil_id, izin_id, mitra: nama, tujuan })
     })
     const mark = openMark(deps.keystore, pengambil_id)

@@ -1,7 +1,7 @@
 import { Readable } from 'node:stream'
 import { type ActDeps, runAct, type RunAct } from '../../../platform/audit/act.ts'
 import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
-import { withTrial } from '../../../platform/db/session.ts'
+import { withTrial } from '../../../platform/db/session-connection.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { findDiffering, requireLogged, SISTEM } from '../../log/require-logged.ts'
@@ -99,7 +99,7 @@ function listColumns({ isi_daftar, guna }: Taken, { columns }: Sending): Column[
 function withinReach(run: RunAct, regencies: readonly string[]): RunAct {
   return (fn) =>
     run(async (act) => {
-      await keepToReach(act.tx, regencies)
+      keepToReach(act.tx, regencies)
       return fn(act)
     })
 }

@@ -111,7 +111,7 @@ export interface TakenList extends ListAsk {
 
 /** A list that this receiver took within the last day, unless it is withdrawn. Each opening is an entry of the audit. Problem halaman.tidak_ada. */
 export async function openTaken(act: Act, berkas_id: string, pengambil_id: string): Promise<TakenList> {
-  await keepToReach(act.tx)
+  keepToReach(act.tx)
   const { rows } = await sql<TakenList & { kode_kabkota: string; putusan_id: string | null }>`
     select berkas_id, program, periode, wilayah, isi_daftar, bentuk, guna, encode(sidik, 'hex') as sidik, putusan_id, kode_kabkota
     from penerima_berkas

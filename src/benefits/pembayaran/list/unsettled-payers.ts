@@ -39,7 +39,7 @@ export async function requireSettled(
   { mitra_id, program }: Record<'mitra_id' | 'program', string>,
   regencies: readonly string[],
 ): Promise<void> {
-  await keepToReach(act.tx, regencies)
+  keepToReach(act.tx, regencies)
   const permit = (await findPayerPermits(act, '')).find((one) => one.mitra_id === mitra_id)
   if (!permit?.mayPay || permit.membayar === 'ya') return
   for (const kode_kabkota of regencies) {

@@ -11,7 +11,7 @@ import type { ListAsk, Written } from './recipients.ts'
 /** The regencies of the region that have this list, in order. It fails if one is lost: a file never lacks a regency. */
 export async function findWritten(act: Act, ask: ListAsk): Promise<Written[]> {
   await requireRegions(act.tx, [ask.wilayah])
-  await keepToReach(act.tx)
+  keepToReach(act.tx)
   const { rows } = await sql<Written>`
     select kode_kabkota, periode_lalu from penetapan_program
     where program = ${ask.program} and periode = ${ask.periode}

@@ -29,13 +29,13 @@ export async function adoptDownloads(
 ): Promise<void> {
   for (const list of await runAct(deps, SISTEM, (act) => findPending(act, needed)))
     await runBulkAct(deps, SISTEM, async (act) => {
-      await keepToReach(act.tx, [list.kode_kabkota])
+      keepToReach(act.tx, [list.kode_kabkota])
       await adopt(act, list)
     })
 }
 
 async function findPending({ tx }: Act, needed?: readonly string[]): Promise<Pending[]> {
-  if (needed) await keepToReach(tx, needed)
+  if (needed) keepToReach(tx, needed)
   const { rows } = await sql<Pending>`
     select b.berkas_id, b.program, b.periode, b.tercatat as "isRecorded", b.kode_kabkota from penerima_berkas b
     left join penerima_unduhan u on u.berkas_id = b.berkas_id and u.kode_kabkota = b.kode_kabkota

@@ -46,7 +46,7 @@ export async function writeDaerah(act: Act, list: DecidedDaerah): Promise<void> 
   if (!(await lockRegency(act, kode_kabkota)) || (await findDaerah(act, list.usul_daerah_id))?.akar) return
   const { scope, rules, own, leaving } = await readMonth(act, list, list.benih)
   const held = await withPlan(act, 'decision', () => readFactsToDecide(act, scope, rules))
-  await enterScope(act, SCOPE.regionalList(kode_kabkota, periode, program))
+  enterScope(act, SCOPE.regionalList(kode_kabkota, periode, program))
   const { akar, manifes } = await withPlan(act, 'decision', async () => {
     const fakta = await saveFacts(act, scope, rules)
     await decideProgram(act, scope, own, [])

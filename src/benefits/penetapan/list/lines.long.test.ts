@@ -1,10 +1,11 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import * as fc from 'fast-check'
-import { Kysely, PostgresDialect, sql } from 'kysely'
+import { sql } from 'kysely'
 import pg from 'pg'
-import type { DB } from '../../../platform/db/schema/tables.ts'
 import type { Tx } from '../../../platform/db/transaction.ts'
+import { openKysely } from '../../../platform/db/pool.ts'
+import { transact } from '../../../platform/db/transact.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { createTestDatabase } from '../../../../test/support/database.ts'
 import { determine } from '../../../../test/support/month/determine.ts'
@@ -34,11 +35,7 @@ const testDb = await createTestDatabase()
 const pool = new pg.Pool({ connectionString: testDb.url('setara_migrasi'), max: 1 })
 // the database may be dropped before the server has seen the end of the connection
 pool.on('connect', (client) => client.on('error', () => {}))
-const owner = new Kysely<DB>({
-  dialect: new PostgresDialect({
-    pool,
-  }),
-})
+const owner = openKysely(pool)
 after(async () => {
   await owner.destroy()
   await testDb.close()
@@ -67,7 +64,7 @@ async function linesOf(
     .map(({ perkara_id }) => perkara_id)
   const scope = { kode_kabkota: '3201', periode, benih, lalu: PERIODE_LALU, keluar }
   let lines: Butir[] = []
-  const run = owner.transaction().execute(async (tx) => {
+  const run = transact(owner, async (tx) => {
     await write(tx)
     const places = { kuota, kuota_id: '', isPerDesa: false, isFirst: false, asksRegister: true }
     const own = { rule: perlu_nik ? bpnt : WITHOUT_NIK, ...places }

@@ -97,7 +97,7 @@ async function writeRegency(act: Act, penetapan: Penetapan, kode_kabkota: string
 
 async function writeLines(act: Act, scope: Scope, rules: MonthRules): ReturnType<typeof closeList> {
   const held = await readFactsToDecide(act, scope, rules)
-  await enterScope(act, SCOPE.monthlyList(scope.kode_kabkota))
+  enterScope(act, SCOPE.monthlyList(scope.kode_kabkota))
   const fakta = await saveFacts(act, scope, rules)
   await insertDtks(act, scope)
   for (const [n, program] of rules.programs.entries())

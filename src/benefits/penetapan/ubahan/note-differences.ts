@@ -55,7 +55,7 @@ export async function runComparison(deps: ActDeps, sistem: Actor, isi: unknown):
   if (!Value.Check(JobInput, isi)) return runAct(deps, sistem, spread)
   const { kode_kabkota, reach } = isi
   const compare = async (act: Act): Promise<void> => {
-    await enterPlan(act, 'onePass')
+    enterPlan(act, 'onePass')
     const uploads = await sweepUploads(act, kode_kabkota, reach)
     await closeSettled(act, kode_kabkota)
     const described = await describeGroups(act, kode_kabkota, reach)
@@ -76,7 +76,7 @@ export async function comparePending(deps: ActDeps, kode_kabkota: string): Promi
   const compare = async (act: Act): Promise<void> => {
     if (!act.luar.includes('kementerian')) return
     if (!(await findOpenMarks(act, kode_kabkota, 'payees')).some((mark) => isPending(act, mark))) return
-    await enterPlan(act, 'onePass')
+    enterPlan(act, 'onePass')
     await renewNotes(act, kode_kabkota, await describeGroups(act, kode_kabkota, 'pending'))
   }
   const sistem: Actor = {

@@ -38,7 +38,7 @@ interface Row {
 /** Creates a form with the resume code `code`. Returns false when there is one already. */
 export async function createDraft(act: Act, kind: FormKind, code: string): Promise<boolean> {
   const kode_bi = hashOf(act, code)
-  await enterScope(act, SCOPE.drafts([kode_bi]))
+  enterScope(act, SCOPE.drafts([kode_bi]))
   const isian_id = uuid7(act.now)
   const isi_enc = sealJson(act.keystore, keyOf(act, code), isian_id, 'isi_enc', {})
   return (
@@ -49,7 +49,7 @@ export async function createDraft(act: Act, kind: FormKind, code: string): Promi
 /** The forms with these codes, in any order. */
 export async function findDrafts(act: Act, kind: FormKind, codes: readonly string[]): Promise<Draft[]> {
   const hashes = codes.map((code) => hashOf(act, code))
-  await enterScope(act, SCOPE.drafts(hashes))
+  enterScope(act, SCOPE.drafts(hashes))
   const codeOf = new Map(hashes.map((hash, at) => [hash.toString('hex'), codes[at] ?? '']))
   const { rows } = await sql<Row>`select isian_id, kode_bi, versi, isi_enc, tanda_terima_enc from isian
     where kode_bi = any(${hashes}::bytea[]) and jenis = ${kind}`.execute(act.tx)

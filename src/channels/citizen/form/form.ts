@@ -183,7 +183,7 @@ export class Form {
     let tries = 0
     return runAct(this.#deps, makerOf(known, villages), async (act) => {
       tries += 1
-      if (tries === 1) await enterScope(act, SCOPE.drafts(hashes))
+      if (tries === 1) enterScope(act, SCOPE.drafts(hashes))
       const drafts = tries === 1 ? known : await findDrafts(act, kind, codes)
       const due = drafts.flatMap((draft) => {
         const journey = walkQuestions(questions, draft.answers)

@@ -40,7 +40,7 @@ export function addClientPelayanan(app: FastifyInstance, deps: ActDeps, bahasa: 
     await notePendampingDay(deps.db, sessionOf(pendamping), pendamping_id)
     const asked = { ...wish, ...client.who }
     const receipt = await requestPelayanan(deps, request.body.id, asked, async (act, perkara_id) => {
-      await enterScope(act, SCOPE.pendamping(pendamping_id))
+      enterScope(act, SCOPE.pendamping(pendamping_id))
       await takeCorrectionPlace(act, { perkara_id, pendamping_id, kode_desa: asked.kode_desa, kode_kabkota })
     })
     const { terimaJudul, terimaLangkah } = wordsIn(bahasa).pelayanan

@@ -113,7 +113,7 @@ async function showQueue(
   if (offered.length === 0 || (jenis !== undefined && kinds.length === 0))
     throw new Problem('sesi.peran_salah')
   // which index finds a part of a regency depends on that part
-  if (findOwnRegency(act) !== null && !query.wilayah && !query.urut) await enterPlan(act, 'byKeys')
+  if (findOwnRegency(act) !== null && !query.wilayah && !query.urut) enterPlan(act, 'byKeys')
   const page = await findPage(act, kinds, query, frame.waiting)
   const acts = kinds.flatMap((of) => of.acts).filter((one) => isOffered(one, act))
   const bulk = acts.flatMap((declared) => {

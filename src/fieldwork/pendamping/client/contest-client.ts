@@ -40,7 +40,7 @@ export async function objectFor(
       { ...told, perkara_id, peristiwa_id, ke: 'diajukan', kanal: 'web' },
     ])
     if (!made?.hasil) throw new Error('an objection without a receipt')
-    await enterScope(act, SCOPE.pendamping(pendamping_id))
+    enterScope(act, SCOPE.pendamping(pendamping_id))
     await takeCorrectionPlace(act, {
       perkara_id,
       pendamping_id,

@@ -43,7 +43,7 @@ export async function correctClient(
       { ...wish, perkara_id, kanal: 'web', pengusul: 'diri', fakta, individu_id: fakta.individu_id },
     ])
     if (!receipt) throw new Error('a correction without a receipt')
-    await enterScope(act, SCOPE.pendamping(pendamping_id))
+    enterScope(act, SCOPE.pendamping(pendamping_id))
     await takeCorrectionPlace(act, { perkara_id, pendamping_id, kode_desa: fakta.kode_desa, kode_kabkota })
     return receipt
   })

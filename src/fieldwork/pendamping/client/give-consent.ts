@@ -102,7 +102,7 @@ export async function giveConsent(act: Act, perkara: PerkaraRow, said: OwnConsen
       }),
     },
   ])
-  await enterScope(act, SCOPE.pendamping(pendamping.pendamping_id))
+  enterScope(act, SCOPE.pendamping(pendamping.pendamping_id))
   await recordMaker(act, pendamping, perkara_id, sql`do nothing`)
 }
 
@@ -133,7 +133,7 @@ export async function renewConsent(
     const last = await findRenewable(act, client)
     if (last?.pemegang_id !== pendamping.pendamping_id) return
     const evidence = await sealEvidence(act, await getSubjectKey(act, individu_id), perkara_id, said)
-    await enterScope(act, SCOPE.pendamping(pendamping.pendamping_id))
+    enterScope(act, SCOPE.pendamping(pendamping.pendamping_id))
     await insertPersetujuan(act, [
       { ...continueConsent(act, last), ...evidence, cara: said.cara, bahasa: said.bahasa },
     ])

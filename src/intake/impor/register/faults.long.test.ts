@@ -216,7 +216,7 @@ test('a batch is stored while a later one, which waits for it, refers to the imp
   await testDb.owner.query('begin; select from impor for key share')
   try {
     const locked = await runAct(deps, agus, async (act) => {
-      await enterValues(act.tx, { lock_timeout: '5s' })
+      enterValues(act.tx, { lock_timeout: '5s' })
       return lockImpor(act, impor)
     })
     assert.equal(locked.kursor, impor.kursor)

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto'
 import { Readable } from 'node:stream'
 import { DAY_MS } from '../../../platform/lib/duration.ts'
+import { transact } from '../../../platform/db/transact.ts'
 import { seal, unseal } from '../../../platform/keys/cipher.ts'
 import type { SubjectKey } from '../../../platform/keys/keys.ts'
 import {
@@ -64,7 +65,7 @@ export function createImporFiles(db: FileDb): ImporFiles {
     async replace(impor_id, key, chunks) {
       // read first: the old file needs a connection of its own
       const whole = Readable.from(await Array.fromAsync(chunks))
-      await db.pekerja.transaction().execute((pekerja) => replaceImporFile({ pekerja }, impor_id, key, whole))
+      await transact(db.pekerja, (pekerja) => replaceImporFile({ pekerja }, impor_id, key, whole))
     },
     remove,
     async listOld(now) {

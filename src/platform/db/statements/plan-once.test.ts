@@ -70,7 +70,10 @@ test('a transaction’s profile leaves the next one of its connection as it was'
     ])
   const before = await read()
   for (const plan of ['byKeys', 'list'] as const) {
-    await runTx(db, OFFICER, (tx) => enterPlan({ tx }, plan))
+    await runTx(db, OFFICER, (tx) => {
+      enterPlan({ tx }, plan)
+      return isPrepared(tx)
+    })
     assert.deepEqual(await read(), before)
   }
 })

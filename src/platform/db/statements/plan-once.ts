@@ -3,13 +3,14 @@ import {
   type PostgresPool,
   type PostgresPoolClient,
   type PostgresQueryResult,
-  type RawBuilder,
   sql,
 } from 'kysely'
-import type pg from 'pg'
+import pg from 'pg'
 import { copyOut, isCopy } from './copy-out.ts'
-import { forgetStatements, isStalePlan, nameStatement } from './prepared-statements.ts'
+import { forgetStatements, isStalePlan } from './prepared-statements.ts'
+import type { BoundStatement } from './round-trip.ts'
 import { createRouter } from './route-statements.ts'
+import { createStatementQueue } from './statement-queue.ts'
 
 /** Which statements a connection prepares. `marked`: those that begin with `PLAN_ONCE`. `small`: also those without a long array or a range. */
 export type Keeps = 'all' | 'small' | 'marked' | 'none'
@@ -22,14 +23,22 @@ const KEEPS = /^\/\* keeps (all|small|marked|none)? \*\//
 /** A kept plan expects ten items in an array. More than a page's people make a statement bulk work. */
 const MOST_ITEMS = 200
 const MOST_PACKED = 8_000
+/** What a connection's prepared statements may take in the server. */
+const BUDGET_KB = 40 * 1024
 /** Room for nearly every statement of the program. */
 const AMPLE_KB = 400 * 1024
 /** A kept plan expects one row in 200 within a range, which may be a village or a whole regency. */
 const RANGE = / between \$\d/
+const QUERY = /^(\/\* plan once \*\/)?\s*(select|with)\b/
+
+/** How pg writes a parameter. Its types lack this export. */
+const { prepareValue } = Reflect.get(pg, 'utils') as {
+  prepareValue: (value: unknown) => BoundStatement['values'][number]
+}
 
 /** Begins a statement that tells its connection what to prepare from now on. Undefined: what its pool usually does. Alone, it costs no round trip. */
-export function markKeeps(keeps: Keeps | undefined): RawBuilder<unknown> {
-  return sql.raw(`/* keeps ${keeps ?? ''} */`)
+export function markKeeps(keeps: Keeps | undefined): string {
+  return `/* keeps ${keeps ?? ''} */`
 }
 
 export interface PlanOptions {
@@ -58,6 +67,7 @@ export function planOnce(
 
 function nameStatements(client: pg.PoolClient, usual: Keeps, hasFewRows: boolean): PostgresPoolClient {
   const route = createRouter()
+  const enqueue = createStatementQueue(client)
   let keeps: string = usual
   // The buffers of temporary tables are freed only when their connection ends.
   let hasTemporary = false
@@ -69,21 +79,21 @@ function nameStatements(client: pg.PoolClient, usual: Keeps, hasFewRows: boolean
     if (mark) keeps = mark[1] ?? usual
     const [text, values] = route(written.slice(mark?.[0].length), given)
     if (text === '') return Promise.resolve({ command: 'SELECT', rowCount: 0, rows: [] })
-    if (isCopy(text)) return copyOut(client, text)
+    if (isCopy(text)) return enqueue(() => copyOut(client, text))
     hasTemporary ||= !hasFewRows && text.startsWith('create temp ')
     // A text without parameters may hold several statements, of which the last one answers.
-    if (values.length === 0 && !isOneQuery(text))
-      return client.query(text).then((answers) => [answers].flat().at(-1))
+    if (values.length === 0 && !mark && text.includes(';')) return enqueue(() => queryLast(client, text))
     const isNamed =
-      mark || isKept(keeps, text, values) || (hasFewRows && keeps !== 'none' && !values.some(isMany))
-    const name = isNamed ? nameStatement(client, text, hasFewRows ? AMPLE_KB : undefined) : undefined
-    return client.query({ text, values: [...values], ...(name !== undefined && { name }) }).catch(noteStale)
+      (values.length > 0 || QUERY.test(text)) &&
+      (mark || isKept(keeps, text, values) || (hasFewRows && keeps !== 'none' && !values.some(isMany)))
+    const budget = isNamed && { budget_kb: hasFewRows ? AMPLE_KB : BUDGET_KB }
+    return enqueue({ text, values: values.map((value) => prepareValue(value)), ...budget }).catch(noteStale)
   }
   return { query, release: (destroy) => client.release(destroy || hasTemporary) }
 }
 
-function isOneQuery(text: string): boolean {
-  return /^\s*(select|with)\b[^;]*$/.test(text)
+async function queryLast(client: pg.ClientBase, text: string): Promise<PostgresQueryResult<unknown>> {
+  return [await client.query(text)].flat().at(-1) as PostgresQueryResult<unknown>
 }
 
 function isKept(keeps: string, text: string, values: readonly unknown[]): boolean {

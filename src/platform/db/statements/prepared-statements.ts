@@ -1,42 +1,54 @@
 import type pg from 'pg'
 
-/** What a connection's prepared statements may take in the server, by `estimateKb`. */
-const BUDGET_KB = 40 * 1024
 /** A longer text is a generated one, which seldom comes twice. */
 const LONGEST_TEXT = 30_000
 
+export interface ResultColumn {
+  name: string
+  parse: (text: string) => unknown
+}
+
+export interface KeptStatement {
+  name: string
+  /** Known once it has run, so that it need not be parsed or described again. */
+  columns?: readonly ResultColumn[]
+}
+
 interface Prepared {
-  /** Names by text, the least recently used first. */
-  names: Map<string, string>
+  /** By text, the least recently used first. */
+  statements: Map<string, KeptStatement>
   size_kb: number
   generation: number
 }
 
-const connections = new WeakMap<pg.PoolClient, Prepared>()
+const connections = new WeakMap<pg.Connection, Prepared>()
 let generation = 0
 let named = 0
 
-/** The name under which this connection keeps a statement. To make room, it drops those that it has not used for longest. */
-export function nameStatement(
-  client: pg.PoolClient,
+/** How this connection keeps a statement. To stay within the budget, it drops those that it has not used for longest. */
+export function keepStatement(
+  connection: pg.Connection,
   text: string,
-  budget_kb = BUDGET_KB,
-): string | undefined {
+  budget_kb: number,
+): KeptStatement | undefined {
   if (text.length > LONGEST_TEXT) return undefined
-  const prepared = connections.get(client) ?? { names: new Map<string, string>(), size_kb: 0, generation }
-  connections.set(client, prepared)
-  if (prepared.generation !== generation) shrink(client, prepared, 0)
+  const prepared = connections.getOrInsertComputed(connection, () => ({
+    statements: new Map(),
+    size_kb: 0,
+    generation,
+  }))
+  if (prepared.generation !== generation) shrink(connection, prepared, 0)
   prepared.generation = generation
-  let name = prepared.names.get(text)
-  if (name === undefined) {
-    shrink(client, prepared, budget_kb - estimateKb(text))
+  let kept = prepared.statements.get(text)
+  if (kept === undefined) {
+    shrink(connection, prepared, budget_kb - estimateKb(text))
     prepared.size_kb += estimateKb(text)
     named += 1
-    name = `s${named}`
+    kept = { name: `s${named}` }
   }
-  prepared.names.delete(text)
-  prepared.names.set(text, name)
-  return name
+  prepared.statements.delete(text)
+  prepared.statements.set(text, kept)
+  return kept
 }
 
 /** A migration has changed the columns that a prepared statement returns, while this version serves. */
@@ -54,14 +66,12 @@ function estimateKb(text: string): number {
   return 60 + Math.ceil(text.length / 9)
 }
 
-function shrink({ connection }: pg.PoolClient, prepared: Prepared, most_kb: number): void {
-  for (const [text, name] of prepared.names) {
+function shrink(connection: pg.Connection, prepared: Prepared, most_kb: number): void {
+  for (const [text, { name }] of prepared.statements) {
     if (prepared.size_kb <= most_kb) return
     // Unlike `deallocate`, this needs no round trip, and is no error for a statement that the server had refused.
     connection.close({ type: 'S', name }, false)
-    // pg would remember its text for ever
-    Reflect.deleteProperty(Reflect.get(connection, 'parsedStatements'), name)
-    prepared.names.delete(text)
+    prepared.statements.delete(text)
     prepared.size_kb -= estimateKb(text)
   }
 }
