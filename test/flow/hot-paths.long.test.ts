@@ -23,7 +23,7 @@ await settle(owner)
 const skip = process.env['SETARA_CITUS_URL'] ? 'the counts are those of PostgreSQL' : false
 
 function assertWithin(work: Work, most: Work): void {
-  for (const name of ['statements', 'plans', 'buffers'] as const)
+  for (const name of ['trips', 'statements', 'plans', 'buffers'] as const)
     assert.ok(work[name] <= most[name], `${name}: ${JSON.stringify(work)}, at most ${JSON.stringify(most)}`)
   assert.ok(work.statements > 0 && work.buffers > 0, 'nothing was counted')
 }
@@ -37,37 +37,51 @@ test('the check is one statement with kept plans, and reads a few pages whoever 
   const [{ kode_desa, nama_norm, tanggal_lahir }] = rows
   const listed = await countWork(owner, () => check(kode_desa, nama_norm, tanggal_lahir, /banner--success"/))
   const unknown = await countWork(owner, () => check(kode_desa, 'Tidak Ada', tanggal_lahir, /<h1/))
-  for (const work of [listed, unknown]) assertWithin(work, { statements: 1, plans: 0, buffers: 12 })
+  for (const work of [listed, unknown]) assertWithin(work, { trips: 1, statements: 1, plans: 0, buffers: 12 })
 })
 
 test('a proposal takes a fixed number of statements, with kept plans', { skip }, async () => {
-  assertWithin(await countWork(owner, propose), { statements: 37, plans: 0, buffers: 320 })
+  assertWithin(await countWork(owner, propose), { trips: 33, statements: 41, plans: 0, buffers: 320 })
 })
 
 test('ten proposals at once take the statements of two', { skip }, async () => {
   const work = await countWork(owner, () => Promise.all(Array.from({ length: 10 }, propose)))
-  assertWithin(work, { statements: 74, plans: 0, buffers: 3_200 })
+  assertWithin(work, { trips: 66, statements: 82, plans: 0, buffers: 3_200 })
 })
 
 test('a page of the queue takes a fixed number of statements, with kept plans', { skip }, async () => {
   const { rows } = await owner.query('show server_version_num')
   // PostgreSQL 15 reads more pages for it than 18
   const buffers = Number(rows[0].server_version_num) < 180_000 ? 2_700 : 2_200
-  assertWithin(await countWork(owner, paths.openQueue), { statements: 19, plans: 5, buffers })
+  assertWithin(await countWork(owner, paths.openQueue), { trips: 17, statements: 21, plans: 5, buffers })
 })
 
-test("a family's page takes a fixed number of statements, with kept plans", { skip }, async () => {
-  assertWithin(await countWork(owner, paths.openFamily), { statements: 57, plans: 5, buffers: 650 })
+test("a family's page takes few round trips, with kept plans", { skip }, async () => {
+  assertWithin(await countWork(owner, paths.openFamily), {
+    trips: 15,
+    statements: 60,
+    plans: 5,
+    buffers: 650,
+  })
+})
+
+test("so does a person's page", { skip }, async () => {
+  assertWithin(await countWork(owner, paths.openPerson), {
+    trips: 15,
+    statements: 60,
+    plans: 5,
+    buffers: 650,
+  })
 })
 
 test('a decision takes a fixed number of statements', { skip }, async () => {
-  assertWithin(await countWork(owner, paths.decide), { statements: 20, plans: 18, buffers: 305 })
+  assertWithin(await countWork(owner, paths.decide), { trips: 19, statements: 21, plans: 18, buffers: 305 })
 })
 
 test('an import takes no statement for each row', { skip }, async () => {
   const few = await countWork(owner, () => paths.importRows(100), 1)
   const many = await countWork(owner, () => paths.importRows(500), 1)
-  assertWithin(many, { statements: 225, plans: 200, buffers: 130_000 })
+  assertWithin(many, { trips: 190, statements: 260, plans: 200, buffers: 130_000 })
   // the longer file has more kinds of row, each with a few statements of its own, in comparing and in storing
   assert.ok(many.statements - few.statements <= 60, `${few.statements}, then ${many.statements}`)
 })

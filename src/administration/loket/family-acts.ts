@@ -1,4 +1,5 @@
 import type { Act } from '../../platform/audit/act.ts'
+import { readTogether } from '../../platform/db/session.ts'
 import type { Family, Member } from '../../records/individu/public.ts'
 import { POOR_AND_LISTED } from '../../benefits/pbi/grounds.ts'
 import { findUninsured, proposePbi } from '../../benefits/pbi/propose-pbi.ts'
@@ -17,9 +18,12 @@ export interface FamilyAct {
 /** The proposals that this family can still make. Who is protected is proposed alone, from their own page. */
 export async function findFamilyActs(act: Act, family: Family, aid: Aid): Promise<FamilyAct[]> {
   if (family.person.isSealed || family.members.length === 0) return []
+  const offers = await readTogether(act, [
+    async () => (isOffered(proposeKeluarga, act) ? offerUsulan(act, family, aid) : []),
+    async () => (isOffered(proposePbi, act) ? offerInsurance(act, family, aid) : []),
+  ])
   return [
-    ...(isOffered(proposeKeluarga, act) ? await offerUsulan(act, family, aid) : []),
-    ...(isOffered(proposePbi, act) ? await offerInsurance(act, family, aid) : []),
+    ...offers.flat(),
     ...[requestDesil, requestBpjs]
       .filter((one) => isOffered(one, act))
       .map(({ tindakan }) => ({ tindakan, href: hrefOf(family, tindakan, []) })),
@@ -27,8 +31,10 @@ export async function findFamilyActs(act: Act, family: Family, aid: Aid): Promis
 }
 
 async function offerUsulan(act: Act, family: Family, aid: Aid): Promise<FamilyAct[]> {
-  const unlisted = await findProposable(act, family)
-  const { open, hasUsulan } = await findOpenPrograms(act, family, aid)
+  const [unlisted, { open, hasUsulan }] = await readTogether(act, [
+    () => findProposable(act, family),
+    () => findOpenPrograms(act, family, aid),
+  ])
   if (unlisted.length === 0 && open.length === 0) return []
   const query = unlisted.map(({ individu_id }): [string, string] => ['anggota_usul', individu_id])
   // a family whose proposal is under way is not invited to send one, only to add to it

@@ -8,6 +8,7 @@ import type { Receives } from '../../core/kepesertaan/receives.ts'
 import { formatPeriode, formatTanggal } from '../../core/periode/calendar.ts'
 import type { Cell, Section } from '../../core/perkara/look.ts'
 import { NEIGHBOURS } from '../../platform/db/protection.ts'
+import { readTogether } from '../../platform/db/session.ts'
 import {
   type Family,
   formatAidState,
@@ -48,7 +49,10 @@ export async function findAid(act: Act, family: Family): Promise<Aid> {
   const { keluarga_id, kode_kabkota, hasHidden } = family
   const individuIds = peopleOf(family).flatMap(({ records }) => records)
   const keluargaIds = keluarga_id === null ? [] : [keluarga_id]
-  const all = await findFollowed(act, { individuIds, keluargaIds, kode_kabkota })
+  const [all, local] = await readTogether(act, [
+    () => findFollowed(act, { individuIds, keluargaIds, kode_kabkota }),
+    () => findLocal(act, { kode_kabkota, individuIds, keluarga_id }),
+  ])
   const known = await findPlainRecipients(
     act,
     family,
@@ -78,7 +82,7 @@ export async function findAid(act: Act, family: Family): Promise<Aid> {
     payments: isNeighbour ? await withoutGonePayees(act, { kode_kabkota, individuIds }, payments) : payments,
     withheld,
     away: await findPayeesAway(act, { individuIds, kode_kabkota }, payees),
-    local: await findLocal(act, { kode_kabkota, individuIds, keluarga_id }),
+    local,
   }
 }
 

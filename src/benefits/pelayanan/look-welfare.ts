@@ -4,6 +4,7 @@ import type { Section } from '../../core/perkara/look.ts'
 import type { PerkaraRow } from '../../core/perkara/perkara-store.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import { textOf } from '../../platform/lib/words/words.ts'
+import { readTogether } from '../../platform/db/session.ts'
 import type { Person } from '../../records/individu/public.ts'
 import { PELAYANAN_READERS } from './look-pelayanan.ts'
 import { namePenyedia } from './penyedia-store.ts'
@@ -16,12 +17,14 @@ const MOST_FACTS = 60
 
 /** A family's ranks, home, aid, visits and services as dated facts. Not for neighbours in the village office. */
 export async function findWelfareFacts(act: Act, whose: Whose): Promise<Fact[]> {
-  return [
-    ...joinVisits([...(await findVisits(act, whose)), ...(await findRanks(act, whose))]),
-    ...(await findAidFacts(act, whose)),
-    ...(await findListFacts(act, whose)),
-    ...(await findServices(act, whose, true)),
-  ]
+  const [visits, ranks, ...others] = await readTogether(act, [
+    () => findVisits(act, whose),
+    () => findRanks(act, whose),
+    () => findAidFacts(act, whose),
+    () => findListFacts(act, whose),
+    () => findServices(act, whose, true),
+  ])
+  return [...joinVisits([...visits, ...ranks]), ...others.flat()]
 }
 
 /** For a person's own page: their referrals to a shelter, which never stand on the family's, and the way to a new referral. */

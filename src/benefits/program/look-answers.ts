@@ -2,6 +2,7 @@ import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { isProtected } from '../../core/perkara/case-team.ts'
 import { NEIGHBOURS } from '../../platform/db/protection.ts'
+import { readTogether } from '../../platform/db/session.ts'
 import { type Person, tellSource } from '../../records/individu/public.ts'
 import { formatTanggal } from '../../core/periode/calendar.ts'
 import { periodeOf } from '../../core/periode/wib.ts'
@@ -45,9 +46,13 @@ export async function askPrograms(
 ): Promise<Answers | null> {
   if (person.status_hidup !== 'hidup') return null
   const periode = periodeOf(act.now)
-  const programs = (await readPrograms(act, periode)).filter(({ program }) => program === (only ?? program))
+  const [all, family] = await readTogether(act, [
+    () => readPrograms(act, periode),
+    () => findFamily(act, person),
+  ])
+  const programs = all.filter(({ program }) => program === (only ?? program))
   if (programs.length === 0) return null
-  const known = await findKnown(act, await findFamily(act, person), periode)
+  const known = await findKnown(act, family, periode)
   const individu = known?.people.get(person.individu_id)
   if (!known || !individu) return null
   known.keluarga = { ...known.keluarga, ...assumed }

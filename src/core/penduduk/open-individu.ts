@@ -5,6 +5,7 @@ import type { Keperluan } from '../../platform/audit/keperluan.ts'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
 import { getSubjectKey, openedSubjectKey, openSubjectKeys } from '../../platform/keys/keys-store.ts'
 import { Problem } from '../../platform/lib/problem.ts'
+import { readTogether } from '../../platform/db/session.ts'
 import type { IndividuFakta, IndividuVersi, ProtectionLevel, Sumber } from './individu.ts'
 import { faktaCell } from './individu-store.ts'
 
@@ -72,10 +73,13 @@ export async function findFaktaBulk(
   act: Pick<Act, 'tx' | 'keystore'>,
   individuIds: readonly string[],
 ): Promise<ReadonlyMap<string, IndividuVersi>> {
-  const { rows } = await sql<VersiRow>`
+  const newest = sql<VersiRow>`
     select individu_id, versi, sumber, tanggal_sumber, fakta_enc from individu
-    where individu_id = any(${individuIds}::uuid[]) and ${inRegency(act.tx)}`.execute(act.tx)
-  const keys = await openSubjectKeys(act, individuIds)
+    where individu_id = any(${individuIds}::uuid[]) and ${inRegency(act.tx)}`
+  const [{ rows }, keys] = await readTogether(act, [
+    () => newest.execute(act.tx),
+    () => openSubjectKeys(act, individuIds),
+  ])
   return new Map(
     rows.flatMap((row) => (keys.has(row.individu_id) ? [[row.individu_id, openVersi(act, row)]] : [])),
   )

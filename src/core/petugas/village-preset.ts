@@ -82,8 +82,8 @@ export function villagePostOf({ peran, roles = [peran] }: Officer): VillagePost 
 
 /** The roles in which this officer takes an act. None: it is not offered to her. */
 export function listVillageActRoles(officer: Officer, tindakan: string): string[] {
-  const own = Object.entries(ACTS[villagePostOf(officer)])
-  return own.flatMap(([peran, acts]) => (acts.includes(tindakan) ? peran : []))
+  const own: Readonly<Record<string, readonly string[]>> = ACTS[villagePostOf(officer)]
+  return Object.keys(own).filter((peran) => own[peran]?.includes(tindakan))
 }
 
 export function isVillageWork(officer: Officer, name: string): boolean {

@@ -31,8 +31,12 @@ export interface Person {
 
 /** A person whom this officer may open. Problem individu.tidak_ada: out of their region, or sealed and not in their care; individu.dihapus. */
 export async function findPerson(act: Act, individu_id: string): Promise<Person> {
-  const person = await findRecord(act, individu_id)
-  if (!(await mayOpen(act, person))) throw new Problem('individu.tidak_ada')
+  return requireOpenable(act, await findRecord(act, individu_id))
+}
+
+/** The same for what `findRecordBulk` has given. */
+export async function requireOpenable(act: Act, person: Person | undefined): Promise<Person> {
+  if (!person || !(await mayOpen(act, person))) throw new Problem('individu.tidak_ada')
   await requireKept(act, person)
   return person
 }

@@ -29,6 +29,7 @@ export interface HotPaths {
   /** A verifikator's first page of proposals. */
   openQueue: () => Promise<void>
   openFamily: () => Promise<void>
+  openPerson: () => Promise<void>
   /** A verifikator finds a proposal eligible. */
   decide: () => Promise<void>
   /** A file of so many new people, from its upload to its last row. */
@@ -67,6 +68,10 @@ export async function createHotPaths(
     },
     async openFamily() {
       const path = `/petugas/keluarga/${uuidFrom('keluarga antre', '0')}?keperluan=dilayani`
+      assert.match((await ask('budi', 'GET', path)).body, /Warga antre 0/)
+    },
+    async openPerson() {
+      const path = `/petugas/individu/${uuidFrom('orang', 'Warga antre 0')}?keperluan=dilayani`
       assert.match((await ask('budi', 'GET', path)).body, /Warga antre 0/)
     },
     async decide() {

@@ -9,7 +9,6 @@ import { PERAN_CARI } from '../../../core/petugas/petugas.ts'
 import {
   type Family,
   findRank,
-  findRecordBulk,
   getFamily,
   lookCatatanBantuan,
   lookFamilyAkomodasi,
@@ -18,15 +17,17 @@ import {
   recordOpened,
 } from '../../../records/individu/public.ts'
 import { addPage, type Shown } from '../../../platform/http/add-page.ts'
+import { readTogether } from '../../../platform/db/session.ts'
+import { type Section } from '../../../core/perkara/look.ts'
 import type { OfficeDeps } from '../frame/office.ts'
-import { findFamilyActs } from '../../../administration/loket/family-acts.ts'
-import { findAid, formatAidLines, listAidLines } from '../../../administration/loket/family-aid.ts'
+import { type FamilyAct, findFamilyActs } from '../../../administration/loket/family-acts.ts'
+import { type Aid, findAid, formatAidLines, listAidLines } from '../../../administration/loket/family-aid.ts'
 import { lookBundles } from './family-cases.ts'
 import { FamilyPage } from './family-page.tsx'
 import { lookAddress, lookBackground, lookFamilyPrints } from './look-family.ts'
 import { findPersonActs } from './person-acts.ts'
 import { askPurpose, offerEmergency } from './person-page.tsx'
-import { isSealedFrom } from './person-routes.tsx'
+import { findUnlessSealed } from './person-routes.tsx'
 import { shownName } from '../../../core/penduduk/individu.ts'
 import { lookFamilyFindings } from '../../../benefits/verifikasi/public.ts'
 import { lookAmounts } from '../../../administration/loket/family-amounts.ts'
@@ -51,10 +52,9 @@ export function addFamilyPage(scope: FastifyInstance, deps: OfficeDeps): void {
     query: Type.Object({ keperluan: Type.Optional(Type.Enum([...KEPERLUAN_ORANG])) }),
     async show(act, { params, query: { keperluan }, frame }) {
       const id = params.keluarga_id
-      await enterPlan(act, 'byKeys')
-      const [asked] = await findRecordBulk(act, [id])
-      if (asked?.isSealed && (await isSealedFrom(act, id))) return offerEmergency(id)
-      const family = await getFamily(act, id)
+      enterPlan(act, 'byKeys')
+      const family = await findUnlessSealed(act, id, getFamily)
+      if (!family) return offerEmergency(id)
       return keperluan ? showFamily(act, deps, family, keperluan, frame.work) : askPurpose()
     },
   })
@@ -71,47 +71,49 @@ async function showFamily(
   work: readonly OpenWork[],
 ): Promise<Shown> {
   const { person, members } = family
-  await recordOpened(act, peopleOf(family), keperluan, person)
-  const aid = await findAid(act, family)
+  const people = members.length > 0 ? members : [person]
+  const { ofAid, ranks, bundles, ...read } = await readTogether(act, {
+    opened: () => recordOpened(act, peopleOf(family), keperluan, person),
+    ofAid: () => lookByAid(act, family),
+    ranks: () => findRank(act, family.keluarga_id, family.kode_kabkota),
+    bundles: () => lookBundles(act, deps, family),
+    personActs: () => findPersonActs(act, deps, person),
+    address: () => lookAddress(act, family, deps.wilayah),
+    needs: () => lookFamilyAkomodasi(act, people),
+    collectors: () => lookKuasa(act, members),
+    findings: () => lookFamilyFindings(act, family),
+    deaths: () => lookReportedDeaths(act, family),
+  })
+  const { aid, background, balances } = ofAid
   const lines = listAidLines(act, family, aid)
   const payments = listPaymentHistory(act, aid)
   const aidTiles = [formatAidTile(say('keluarga.bantuan'), lines), formatPaidTile(lines, payments)]
-  const ranks = await findRank(act, family.keluarga_id, family.kode_kabkota)
-  const bundles = await lookBundles(act, deps, family)
-  const background = await lookBackground(act, family, aid)
-  const balances = [...(await lookBalance(act, family, aid)), ...(await lookLocalBalance(act, aid))]
   const folded = [
     formatAidLines(lines),
-    ...(await lookAmounts(act, family, aid)),
+    ...ofAid.amounts,
     ...balances.filter(({ isFolded }) => isFolded),
     ...background.details,
   ]
-  const personActs = await findPersonActs(act, deps, person)
-  const people = members.length > 0 ? members : [person]
   const title = say('keluarga.judul', { nama: shownName((members[0] ?? person).fakta) })
   const body = (
     <FamilyPage
       title={title}
-      address={await lookAddress(act, family, deps.wilayah)}
+      address={read.address}
       person={person}
       keperluan={keperluan}
       hasAid={lines.some(({ isReceived, program }) => isReceived && program !== 'PBI')}
-      familyActs={await findFamilyActs(act, family, aid)}
-      personActs={personActs.filter(({ tindakan }) => person.isSealed || !BY_FAMILY.includes(tindakan))}
+      familyActs={ofAid.acts}
+      personActs={read.personActs.filter(({ tindakan }) => person.isSealed || !BY_FAMILY.includes(tindakan))}
       prints={lookFamilyPrints(act, family, ranks, keperluan)}
       tiles={[...aidTiles, formatDesilTile(ranks), formatInsuranceTile(people, aid)]}
       warnings={[
-        ...(await lookFamilyAkomodasi(act, people)),
-        ...(await lookCatatanBantuan(act, person, aid.withheld)),
-        ...(await lookKuasa(act, members)),
+        ...read.needs,
+        ...ofAid.held,
+        ...read.collectors,
         ...balances.filter(({ isFolded }) => !isFolded),
-        ...(await lookFamilyFindings(act, family)),
+        ...read.findings,
       ]}
-      waiting={[
-        ...(await lookReportedDeaths(act, family)),
-        ...bundles.open,
-        ...lookFamilyWork(act, work, family.keluarga_id),
-      ]}
+      waiting={[...read.deaths, ...bundles.open, ...lookFamilyWork(act, work, family.keluarga_id)]}
       members={<FamilyMembers members={members} aid={aid} keperluan={keperluan} today={dateOf(act.now)} />}
       sections={[...bundles.typed, ...background.others]}
       folded={folded}
@@ -119,4 +121,24 @@ async function showFamily(
     />
   )
   return { title, body }
+}
+
+interface ByAid extends Record<'amounts' | 'balances' | 'held', Section[]> {
+  aid: Aid
+  background: Awaited<ReturnType<typeof lookBackground>>
+  acts: FamilyAct[]
+}
+
+/** The family's aid, and the parts that depend on it. */
+async function lookByAid(act: Act, family: Family): Promise<ByAid> {
+  const aid = await findAid(act, family)
+  const { national, local, ...read } = await readTogether(act, {
+    background: () => lookBackground(act, family, aid),
+    national: () => lookBalance(act, family, aid),
+    local: () => lookLocalBalance(act, aid),
+    amounts: () => lookAmounts(act, family, aid),
+    acts: () => findFamilyActs(act, family, aid),
+    held: () => lookCatatanBantuan(act, family.person, aid.withheld),
+  })
+  return { ...read, aid, balances: [...national, ...local] }
 }

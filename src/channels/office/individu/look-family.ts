@@ -20,6 +20,7 @@ import { lookLedger } from './family-ledger.ts'
 import { type DatedRow, formatFactRow } from './history.ts'
 import { findSerumah } from '../../../core/penduduk/hunian/serumah.ts'
 import { isVillageRegister } from '../../../platform/db/installation/pihak.ts'
+import { readTogether } from '../../../platform/db/session.ts'
 
 /** Where the family lives, its card, and its telephone number. */
 export async function lookAddress(act: Act, family: Family, wilayah: WilayahList): Promise<readonly Cell[]> {
@@ -65,16 +66,22 @@ export async function lookBackground(
   aid: Aid,
 ): Promise<{ others: Section[]; details: Section[]; history: DatedRow[] }> {
   const { keluarga_id, kode_kabkota } = family
-  const serumah = keluarga_id === null ? [] : await findSerumah(act, { keluarga_id, kode_kabkota })
-  const others = await lookSerumah(act, serumah, kode_kabkota)
-  if (NEIGHBOURS.includes(act.actor.peran)) return { others, details: [], history: [] }
+  const findHousemates = async () =>
+    keluarga_id === null ? [] : findSerumah(act, { keluarga_id, kode_kabkota })
+  if (NEIGHBOURS.includes(act.actor.peran))
+    return { others: await lookSerumah(act, await findHousemates(), kode_kabkota), details: [], history: [] }
   const people = peopleOf(family).flatMap(({ records }) => records)
+  const { serumah, ledger, facts, house } = await readTogether(act, {
+    serumah: findHousemates,
+    ledger: () => lookLedger(act, family, aid),
+    facts: () => findWelfareFacts(act, { keluarga_id, people, kode_kabkota, withheld: aid.withheld }),
+    house: () => lookHunian(act, family),
+  })
+  const others = await lookSerumah(act, serumah, kode_kabkota)
   const housemates = { records: [], keluarga_id: undefined, serumah, kode_kabkota }
-  const ledger = await lookLedger(act, family, aid)
-  const facts = await findWelfareFacts(act, { keluarga_id, people, kode_kabkota, withheld: aid.withheld })
   const details = [
     ...ledger.links,
-    ...(await lookHunian(act, family)),
+    ...house,
     ...(serumah.length > 0 ? await lookKepesertaan(act, housemates) : []),
   ]
   return { others, details, history: [...ledger.history, ...facts.toReversed().map(formatFactRow)] }

@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
+import { readTogether } from '../../../platform/db/session.ts'
 import { listOwn } from '../../../benefits/anggaran/own-anggaran.ts'
 import { findPlaces } from '../../../benefits/kelayakan/public.ts'
 import { findInsured } from '../../../benefits/pbi/tempat.ts'
@@ -37,11 +38,13 @@ export async function findPersonActs(
     (one) => mayChange(one, person, today) && isOffered(one, act),
   )
   const tests = { ...listIdleActs(act, person), ...listIdleEvents(act, person) }
-  const startable: Startable[] = []
-  for (const { noun, tindakan, ...one } of offered)
-    if (!(await tests[tindakan]?.()))
-      startable.push({ tindakan, noun: 'kind' in one ? one.kind.jenis : noun })
-  return startable
+  const asked = offered.flatMap(({ tindakan }) =>
+    tests[tindakan] ? [[tindakan, tests[tindakan]] as const] : [],
+  )
+  const isIdle = await readTogether<Record<string, boolean>>(act, Object.fromEntries(asked))
+  return offered
+    .filter(({ tindakan }) => !isIdle[tindakan])
+    .map(({ noun, tindakan, ...one }) => ({ tindakan, noun: 'kind' in one ? one.kind.jenis : noun }))
 }
 
 /** By act: whether it is of no use. Most ask the database, so only those of offered acts run. */

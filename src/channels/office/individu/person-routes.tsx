@@ -18,8 +18,8 @@ import {
   lookLembar,
   lookPerson,
   lookSurat,
-  openPerson,
   type Person,
+  recordOpened,
   requireKept,
 } from '../../../records/individu/public.ts'
 import { lookRequested } from '../../../administration/surat/on-request.ts'
@@ -44,6 +44,8 @@ import { findPersonActs, GONE } from './person-acts.ts'
 import { askPurpose, offerEmergency, PersonPage } from './person-page.tsx'
 import { findAid, formatAidLines, listAidLines } from '../../../administration/loket/family-aid.ts'
 import { isVillageRegister } from '../../../platform/db/installation/pihak.ts'
+import { readTogether } from '../../../platform/db/session.ts'
+import { Problem } from '../../../platform/lib/problem.ts'
 import {
   type FactTile,
   formatAidTile,
@@ -72,95 +74,138 @@ export function addPersonPage(scope: FastifyInstance, deps: OfficeDeps): void {
     query: Query,
     isIndonesian: true,
     async show(act, { params: { individu_id }, query }) {
-      await enterPlan(act, 'byKeys')
-      if (await isSealedFrom(act, individu_id)) return offerEmergency(individu_id)
+      enterPlan(act, 'byKeys')
+      const person = await findUnlessSealed(act, individu_id, findPerson)
+      if (!person) return offerEmergency(individu_id)
       const { keperluan } = query
-      if (keperluan) return showPerson(act, deps, individu_id, { ...query, keperluan })
-      await findPerson(act, individu_id)
-      return askPurpose()
+      return keperluan ? showPerson(act, deps, person, { ...query, keperluan }) : askPurpose()
     },
   })
 }
 
-/** Whether a verifikator can ask to see this person in an emergency. Nobody else learns that there is a sealed person. */
-export async function isSealedFrom(act: Act, individu_id: string): Promise<boolean> {
-  if (act.actor.peran !== 'verifikator') return false
-  const person = await findRecord(act, individu_id)
-  if (!person.isSealed) return false
-  await requireKept(act, person)
-  return findPerson(act, individu_id).then(
-    () => false,
-    () => true,
-  )
+/** What `find` gives, or null where a verifikator can ask to see this person in an emergency. */
+export async function findUnlessSealed<T>(
+  act: Act,
+  id: string,
+  find: (act: Act, id: string) => Promise<T>,
+): Promise<T | null> {
+  try {
+    return await find(act, id)
+  } catch (error) {
+    const isMissing = error instanceof Problem && error.code === 'individu.tidak_ada'
+    // nobody else learns that there is a sealed person
+    if (!isMissing || act.actor.peran !== 'verifikator') throw error
+    const person = await findRecord(act, id)
+    if (!person.isSealed) throw error
+    await requireKept(act, person)
+    return null
+  }
 }
 
 async function showPerson(
   act: Act,
   deps: OfficeDeps,
-  id: string,
+  person: Person,
   asked: Static<typeof Query> & { keperluan: KeperluanOrang },
 ): Promise<Shown> {
   const { keperluan, hari: day, baru, foto = '' } = asked
-  const person = await openPerson(act, id, keperluan)
   const today = dateOf(act.now)
   const hari = day === undefined || day > today ? today : day
   const isToday = hari === today
-  const family = isToday ? await getFamilyOfPerson(act, person) : null
-  // the home and the visits are those of the living members
-  const keluarga_id = family && person.status_hidup !== 'meninggal' ? family.keluarga_id : null
-  const { title, sections, events } = await lookPerson(act, person, hari, deps.wilayah)
-  const report = isToday ? await findOwnReport(act, person) : undefined
   const isRegencyToday = isToday && !isVillageRegister(act)
   const hasLetter = isRegencyToday && hasPart(createSuratTerdaftar, act.actor.peran)
-  const aid = family ? await lookFamilyAid(act, family) : { tiles: [], sections: [], history: [] }
-  const cases = await lookCases(act, deps, { ...person, keluarga_id }, isToday ? null : endOfDate(hari))
-  const visits = isRegencyToday ? await lookTemuan(act, { ...person, keluarga_id }) : []
+  const { own, home, reported, ...read } = await readTogether(act, {
+    opened: () => recordOpened(act, [person], keperluan),
+    own: () => lookOwn(act, deps, person, hari),
+    home: () => lookHome(act, deps, person, isToday ? null : endOfDate(hari)),
+    reported: async () => (isToday ? lookReported(act, person) : { report: undefined, answers: [] }),
+    acts: async () => (isToday ? findPersonActs(act, deps, person) : []),
+    letter: async () => (hasLetter ? lookSurat(act, person) : []),
+    requested: async () => (isToday ? lookRequested(act, person.individu_id) : []),
+    warnings: async () => (isToday ? lookWarnings(act, person) : []),
+    moved: () => lookLembar(act, person),
+    groups: () => lookOwnKelompok(act, person, hari),
+    services: async () => (isRegencyToday ? lookOwnServices(act, person) : []),
+  })
+  const { aid, cases, visits } = home
   const mayAdd =
     isRegencyToday && PHOTOGRAPHERS.includes(act.actor.peran) && !GONE.includes(person.status_hidup)
-  const folded = [
-    ...aid.sections,
-    ...(isRegencyToday ? await lookAnswers(act, person, report?.hal === 'meninggal') : []),
-    ...visits,
-    ...cases.photos,
-  ]
   const body = (
     <PersonPage
-      title={title}
+      title={own.title}
       individu_id={person.individu_id}
       keperluan={keperluan}
       hari={hari}
       today={today}
       isSaved={baru !== undefined}
-      tags={tagsOf(person, isToday, report)}
-      acts={isToday ? await findPersonActs(act, deps, person) : []}
-      prints={[
-        ...(hasLetter ? await lookSurat(act, person) : []),
-        ...(isToday ? await lookRequested(act, person.individu_id) : []),
-      ]}
+      tags={tagsOf(person, isToday, reported.report)}
+      acts={read.acts}
+      prints={[...read.letter, ...read.requested]}
       tiles={aid.tiles}
-      warnings={[
-        ...(isToday ? await lookWarnings(act, person) : []),
-        ...(await lookLembar(act, person)),
-        ...cases.owed,
-      ]}
+      warnings={[...read.warnings, ...read.moved, ...cases.owed]}
       waiting={cases.open}
-      sections={[...(await markSilenced(act, sections)), ...(await lookOwnKelompok(act, person, hari))]}
-      services={isRegencyToday ? await lookOwnServices(act, person) : []}
-      folded={folded}
-      history={[...events.map(formatEventRow), ...cases.ended, ...aid.history, ...visits.map(formatVisitRow)]}
+      sections={[...own.sections, ...read.groups]}
+      services={read.services}
+      folded={[...aid.sections, ...reported.answers, ...visits, ...cases.photos]}
+      history={[
+        ...own.events.map(formatEventRow),
+        ...cases.ended,
+        ...aid.history,
+        ...visits.map(formatVisitRow),
+      ]}
       foto={mayAdd ? foto : null}
     />
   )
-  return { title, body }
+  return { title: own.title, body }
+}
+
+async function lookOwn(
+  act: Act,
+  deps: OfficeDeps,
+  person: Person,
+  hari: string,
+): ReturnType<typeof lookPerson> {
+  const own = await lookPerson(act, person, hari, deps.wilayah)
+  return { ...own, sections: await markSilenced(act, own.sections) }
+}
+
+interface Home {
+  aid: Awaited<ReturnType<typeof lookFamilyAid>>
+  cases: Awaited<ReturnType<typeof lookCases>>
+  visits: Awaited<ReturnType<typeof lookTemuan>>
+}
+
+/** What depends on her family. `before`: the end of an earlier day, whose page has no family. */
+async function lookHome(act: Act, deps: OfficeDeps, person: Person, before: Date | null): Promise<Home> {
+  const family = before ? null : await getFamilyOfPerson(act, person)
+  // the home and the visits are those of the living members
+  const keluarga_id = family && person.status_hidup !== 'meninggal' ? family.keluarga_id : null
+  return readTogether(act, {
+    aid: async () => (family ? lookFamilyAid(act, family) : { tiles: [], sections: [], history: [] }),
+    cases: () => lookCases(act, deps, { ...person, keluarga_id }, before),
+    visits: async () =>
+      family && !isVillageRegister(act) ? lookTemuan(act, { ...person, keluarga_id }) : [],
+  })
+}
+
+/** A report that she has died or left, and the programmes' answers, which doubt her life then. */
+async function lookReported(
+  act: Act,
+  person: Person,
+): Promise<{ report: GoneReport | undefined; answers: Section[] }> {
+  const report = await findOwnReport(act, person)
+  const answers = isVillageRegister(act) ? [] : await lookAnswers(act, person, report?.hal === 'meninggal')
+  return { report, answers }
 }
 
 async function lookWarnings(act: Act, person: Person): Promise<Section[]> {
-  return [
-    ...(await lookAkomodasi(act, person.individu_id)),
-    ...(await lookAbsence(act, person.individu_id)),
-    ...(await lookCatatanBantuan(act, person)),
-    ...(await lookKuasa(act, [person])),
-  ]
+  const warnings = await readTogether(act, [
+    () => lookAkomodasi(act, person.individu_id),
+    () => lookAbsence(act, person.individu_id),
+    () => lookCatatanBantuan(act, person),
+    () => lookKuasa(act, [person]),
+  ])
+  return warnings.flat()
 }
 
 /** As on the family's page, but without names: only she is on record as opened. */

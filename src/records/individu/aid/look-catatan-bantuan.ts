@@ -8,6 +8,7 @@ import { formatTanggal } from '../../../core/periode/calendar.ts'
 import type { Cell, Section } from '../../../core/perkara/look.ts'
 import { tellSource } from '../tell-facts.ts'
 import { NEIGHBOURS } from '../../../platform/db/protection.ts'
+import { readTogether } from '../../../platform/db/session.ts'
 import { findKeluarga } from '../keluarga/enter-keluarga.ts'
 import type { Person } from '../open-person.ts'
 import { findReceives } from '../../../core/kepesertaan/receives.ts'
@@ -27,22 +28,27 @@ export async function lookCatatanBantuan(
   const { records, kode_kabkota } = person
   const keluargaIds = [(await findKeluarga(act, person)) ?? []].flat()
   const isOpen = sql`c.kode_kabkota = ${kode_kabkota} and ${isUndecidedSql('c', 'confirmed')}`
-  const { rows: facts } = await sql<Kepesertaan & { isRefused: boolean; bundel_id: string | null }>`
+  const recorded = sql<Kepesertaan & { isRefused: boolean; bundel_id: string | null }>`
     select c.program, c.status, c.individu_id, c.keluarga_id, c.sumber, c.tanggal_sumber, d.catatan_id is not null as "isRefused",
       n.bundel_id
     from (${statementsSql(kode_kabkota, { people: records, families: keluargaIds })}) c
     left join catatan_bantuan n on n.catatan_id = c.catatan_id and n.kode_kabkota = c.kode_kabkota
     left join catatan_putusan d on d.catatan_id = c.catatan_id and d.kode_kabkota = c.kode_kabkota
     where c.catatan_id is not null and ${isOpen} and (d.waktu is null or d.waktu > jam() - interval '60 days')
-    order by c.created_at, c.program`.execute(tx)
-  const { rows: changes } = await sql<{ jenis: string; isRefused: boolean }>`
+    order by c.created_at, c.program`
+  const changed = sql<{ jenis: string; isRefused: boolean }>`
     select c.jenis, bool_and(d.catatan_id is not null) as "isRefused" from catatan_bantuan c
     join individu i on i.individu_id = c.individu_id and i.kode_kabkota = c.kode_kabkota
     left join catatan_putusan d on d.catatan_id = c.catatan_id and d.kode_kabkota = c.kode_kabkota
     where (c.individu_id = any (${records}::uuid[])
         and (c.jenis in ('penerima', 'identitas') or c.jenis = 'ubahan' and ${hasOpenChangesSql()})
       or c.keluarga_id = any (${keluargaIds}::uuid[]) and i.protection_level = 'biasa') and ${isOpen}
-    group by c.jenis order by c.jenis`.execute(tx)
+    group by c.jenis order by c.jenis`
+  const [{ rows: facts }, { rows: changes }, awaited] = await readTogether(act, [
+    () => recorded.execute(tx),
+    () => changed.execute(tx),
+    () => findAwaited(act, person.individu_id),
+  ])
   const files = facts.length > 0 ? await findHeldFiles(act, kode_kabkota) : null
   // nobody will decide what a replaced reading said
   const standing = facts.filter(({ bundel_id }) => files?.get(bundel_id ?? '') !== 'diganti')
@@ -62,10 +68,7 @@ export async function lookCatatanBantuan(
       say(`catatan_bantuan.ditahan.${jenis}`),
       formatState(isRefused),
     ]),
-    ...(await findAwaited(act, person.individu_id)).map((jenis) => [
-      say(`catatan_bantuan.ditahan.${jenis}`),
-      formatState(false),
-    ]),
+    ...awaited.map((jenis) => [say(`catatan_bantuan.ditahan.${jenis}`), formatState(false)]),
   ]
   if (rows.length === 0) return []
   return [

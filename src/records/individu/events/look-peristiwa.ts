@@ -6,6 +6,7 @@ import { formatTanggal } from '../../../core/periode/calendar.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
 import type { Cell, FindChoices, Section } from '../../../core/perkara/look.ts'
 import { NEIGHBOURS } from '../../../platform/db/protection.ts'
+import { readTogether } from '../../../platform/db/session.ts'
 import { findPerson, type Person } from '../open-person.ts'
 import { findShared, findWords } from './other-events.ts'
 import { findAway, findPeristiwa, mayRead, type Peristiwa } from './peristiwa-penting.ts'
@@ -28,15 +29,18 @@ export async function lookPeristiwa(
   hari: string,
   before: Date,
 ): Promise<{ sections: Section[]; events: Cell[][] }> {
-  const all = await findPeristiwa(act, person, before)
+  const [all, shared, words] = await readTogether(act, [
+    () => findPeristiwa(act, person, before),
+    () => findShared(act, person, before),
+    () => findWords(act, person, before),
+  ])
   const seen = all.filter((one) => mayRead(act, one))
   const held = seen.filter(({ dibatalkan, mulai }) => !dibatalkan && mulai <= hari)
   const now = [...tellSchool(held, hari), ...tellAway(held)]
-  const shared = await findShared(act, person, before)
   const events = [
     ...seen.map((one) => tellEvent(act, person, one)),
     ...shared.map((one) => tellEvent(act, one, one)),
-    ...(await findWords(act, person, before)),
+    ...words,
   ]
   return { sections: now.length > 0 ? [{ title: 'Sekarang', rows: now }] : [], events }
 }

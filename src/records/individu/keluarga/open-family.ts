@@ -4,10 +4,11 @@ import { recordAuditBulk } from '../../../platform/audit/audit-store.ts'
 import type { Keperluan } from '../../../platform/audit/keperluan.ts'
 import { inRegency } from '../../../platform/db/citus.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
+import { readTogether } from '../../../platform/db/session.ts'
 import type { IndividuVersi } from '../../../core/penduduk/individu.ts'
 import { HUBUNGAN } from '../../../core/penduduk/keluarga/keluarga.ts'
 import { findFaktaBulk } from '../../../core/penduduk/open-individu.ts'
-import { findPerson, findRecordBulk, mayOpen, type Person } from '../open-person.ts'
+import { findRecordBulk, mayOpen, type Person, requireOpenable } from '../open-person.ts'
 import { relationsShown } from '../../../core/penduduk/keluarga/new-head.ts'
 import { withSuccessors } from '../../../core/penduduk/with-successors.ts'
 
@@ -37,12 +38,16 @@ export interface Family {
  * them was asked for. Writes no audit entry. Problem individu.tidak_ada.
  */
 export async function getFamily(act: Act, id: string): Promise<Family> {
-  const { rows } = await sql<{ kode_kabkota: string }>`
-    select kode_kabkota from keluarga where keluarga_id = ${id} and ${inRegency(act.tx)}`.execute(act.tx)
+  const family = sql<{ kode_kabkota: string }>`
+    select kode_kabkota from keluarga where keluarga_id = ${id} and ${inRegency(act.tx)}`
+  const [{ rows }, [record]] = await readTogether(act, [
+    () => family.execute(act.tx),
+    () => findRecordBulk(act, [id]),
+  ])
   const [found] = rows
   return found
     ? readFamily(act, id, found.kode_kabkota, null)
-    : getFamilyOfPerson(act, await findPerson(act, id))
+    : getFamilyOfPerson(act, await requireOpenable(act, record))
 }
 
 /** The same for somebody whom `findPerson` has given. */
