@@ -6,6 +6,7 @@ import { PROGRAMS } from '../../core/aturan/load-programs.ts'
 import { ANY_REGENCY } from '../../core/kepesertaan/ask/regency.ts'
 import { statementsSql } from '../../core/kepesertaan/ask/statements.ts'
 import { isReal } from '../../platform/db/installation/installation-store.ts'
+import { readTogether } from '../../platform/db/session.ts'
 import { EXAMPLE, isExample } from '../../core/aturan/example.ts'
 
 /** Small tables, one of which has a row as soon as a programme is used. */
@@ -34,20 +35,19 @@ export async function isUnusedExample(act: Pick<Act, 'tx'>, kode: string): Promi
 
 async function findUnused({ tx }: Pick<Act, 'tx'>, doubted: readonly string[]): Promise<Set<string>> {
   if (doubted.length === 0) return new Set()
-  if (!(await isReal({ tx }))) return new Set()
-  const unused = new Set(doubted)
   const uses = USED_IN.map(
     (table) =>
       sql`select program from ${sql.table(table)} where program = any (${doubted}::text[]) and ${inReach(tx)}`,
   )
-  const { rows: used } = await sql<{ program: string }>`${sql.join(uses, sql` union `)}`.execute(tx)
-  for (const { program } of used) unused.delete(program)
-  for (const kode of RECORDED.filter((one) => unused.has(one))) {
-    const { rows } = await sql`select kode_kabkota from (${statementsSql(ANY_REGENCY)}) b
-      where program = ${sql.lit(kode)} and ${inReach(tx)} order by kode_kabkota limit 1`.execute(tx)
-    if (rows.length > 0) unused.delete(kode)
-  }
-  return unused
+  const records = RECORDED.filter((kode) => doubted.includes(kode)).map(
+    (kode) => sql`(select program from (${statementsSql(ANY_REGENCY)}) b
+      where program = ${sql.lit(kode)} and ${inReach(tx)} order by kode_kabkota limit 1)`,
+  )
+  const [isOfPeople, { rows: used }] = await readTogether({ tx }, [
+    () => isReal({ tx }),
+    () => sql<{ program: string }>`${sql.join([...uses, ...records], sql` union `)}`.execute(tx),
+  ])
+  return new Set(isOfPeople ? doubted : []).difference(new Set(used.map(({ program }) => program)))
 }
 
 /** A last month is decided in the next. */

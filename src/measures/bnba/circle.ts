@@ -2,6 +2,7 @@ import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { arrayOf } from '../../platform/db/insert-rows.ts'
 import { byIdsSql } from '../../platform/db/statements/by-ids.ts'
+import { readTogether } from '../../platform/db/session.ts'
 import { findAkarBulk } from '../../core/penduduk/merged-store.ts'
 import { caresFor } from '../../core/perkara/case-team.ts'
 import { HAS_NIK } from '../../benefits/program/public.ts'
@@ -87,16 +88,21 @@ export async function findAround(
   const records: string[][] = []
   const merged: string[][] = []
   const families = new Set<string>()
-  const add = async (roots: readonly string[]): Promise<string[]> => {
-    if (roots.length === 0) return []
-    const others = await findMergedInto(act, kode_kabkota, roots)
-    const ids = [...roots, ...others]
-    merged.push(others)
-    records.push(ids)
-    if (isOfOneself) return []
+  const addFamilies = async (ids: readonly string[]): Promise<string[]> => {
+    if (isOfOneself || ids.length === 0) return []
     const { present, other } = await findFamilies(act, kode_kabkota, ids)
     for (const id of [...present, ...other]) families.add(id)
     return present
+  }
+  const add = async (roots: readonly string[]): Promise<string[]> => {
+    if (roots.length === 0) return []
+    const [others, present] = await readTogether(act, [
+      () => findMergedInto(act, kode_kabkota, roots),
+      () => addFamilies(roots),
+    ])
+    merged.push(others)
+    records.push([...roots, ...others])
+    return [...present, ...(await addFamilies(others))]
   }
   const present = await add(individuIds)
   if (hasRelatives)

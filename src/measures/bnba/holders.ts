@@ -1,6 +1,7 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { arrayOf } from '../../platform/db/insert-rows.ts'
+import { readTogether } from '../../platform/db/session.ts'
 import { type Asked, receivesSql, refusesSql } from '../../core/kepesertaan/receives.ts'
 import { startOfDate } from '../../core/periode/wib.ts'
 import { verifikasiStandsSql } from '../../core/perkara/undo/standing.ts'
@@ -42,7 +43,21 @@ export async function findReceiving(
   act: Act,
   circle: Circle,
   periode: string,
-  { only, few }: Enough = {},
+  enough: Enough = {},
+): Promise<Holders[]> {
+  const [listed, held, local] = await readTogether(act, [
+    () => findListed(act, circle, periode, enough),
+    () => findHeldPayees(act, circle),
+    async () => (!enough.only || enough.only === LOCAL ? findLocalHolders(act, circle) : []),
+  ])
+  return [...listed, ...held.filter(({ program }) => program === (enough.only || program)), ...local]
+}
+
+async function findListed(
+  act: Act,
+  circle: Circle,
+  periode: string,
+  { only, few }: Enough,
 ): Promise<Holders[]> {
   const asked = { ...askedOf(circle, periode), ...(only && { program: only }) }
   if (circle.ids) {
@@ -54,7 +69,7 @@ export async function findReceiving(
   }
   // a line of a regency's programme for single people stands under the family, as does the line of somebody without one
   const isOwn = sql`(program = any (${FOR_PEOPLE}::text[]) or keluarga_id = penerima_id)`
-  const listed = await collect(
+  return collect(
     act,
     circle,
     sql`select program, coalesce(individu_id, case when ${isOwn} then penerima_id end) as individu_id, keluarga_id, penerima_id
@@ -62,11 +77,6 @@ export async function findReceiving(
       where status = 'ikut' and (program = any (${FOR_FAMILIES}::text[]) or ${siftSql('r.individu_id', few)})`,
     sql`case when h.individu_id is null then h.penerima_id end`,
   )
-  return [
-    ...listed,
-    ...(await findHeldPayees(act, circle)).filter(({ program }) => !only || program === only),
-    ...(!only || only === LOCAL ? await findLocalHolders(act, circle) : []),
-  ]
 }
 
 /** Each payee of a programme made by form and, if it is for families, the family that the decree names and hers of today. */

@@ -2,6 +2,7 @@ import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { VERSI } from '../../../platform/lib/installation/version.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
+import { PLAN_ONCE } from '../../../platform/db/statements/plan-once.ts'
 import { periodeOf } from '../../../core/periode/wib.ts'
 import { listByUnit } from '../programs.ts'
 
@@ -10,7 +11,7 @@ const BENTUK = uuidFrom(VERSI, JSON.stringify([listByUnit('individu'), listByUni
 
 /** The number of a regency's last fill. Null unless its rows were built for this month, release and set of programmes. */
 export async function findBuilt({ tx, now }: Act, kode_kabkota: string): Promise<number | null> {
-  const { rows } = await sql<{ versi: number }>`
+  const { rows } = await sql<{ versi: number }>`${PLAN_ONCE}
     select versi from ringkas_kabkota
     where kode_kabkota = ${kode_kabkota} and periode = ${periodeOf(now)} and bentuk = ${BENTUK}`.execute(tx)
   return rows[0]?.versi ?? null

@@ -2,6 +2,7 @@ import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { rowsSql } from '../../../platform/db/insert-rows.ts'
 import { uuidArray } from '../../../platform/db/statements/by-ids.ts'
+import { siftSql } from '../circle.ts'
 import { periodeOf } from '../../../core/periode/wib.ts'
 import { openSealedOf, SEALED_ROW } from '../../../benefits/penetapan/public.ts'
 import type { Unit } from '../conditions.ts'
@@ -70,19 +71,21 @@ export async function joinPerson(
 ): Promise<Sql> {
   if (!asked.some(isSealed)) return lateralSql(columns, 'o')
   const ignoresSchool = asked.every(({ name }) => name !== 'jenjang_sekolah')
-  const { joins } = await openSealedOf(
+  const { joins, ids } = await openSealedOf(
     act,
     { periode: periodeOf(act.now), ignoresSchool },
     sql`true`,
     sieve.matters,
     sql`(select i.individu_id, i.kode_desa, i.rentan_enc, make_date(i.tahun_lahir, 1, 1) as tanggal_lahir from ${opened})`,
   )
-  return sql`${joins} ${lateralSql({ ...columns, ...SEALED_COLUMNS }, 'o')}`
+  // spares the row policy for those who are on the list in no case
+  const sifted = siftSql('i.individu_id', sieve.isDecisive ? ids : undefined)
+  return sql`${joins} ${lateralSql({ ...columns, ...SEALED_COLUMNS }, 'o', sifted)}`
 }
 
-export function lateralSql(columns: Columns, alias: string): Sql {
+export function lateralSql(columns: Columns, alias: string, where: Sql = sql`true`): Sql {
   const named = Object.entries(columns).map(([name, value]) => sql`${value} as ${sql.ref(name)}`)
-  return sql`cross join lateral (select ${sql.join(named)}) ${sql.ref(alias)}`
+  return sql`cross join lateral (select ${sql.join(named)} where ${where}) ${sql.ref(alias)}`
 }
 
 export function allSql(conditions: readonly string[]): Sql {

@@ -3,6 +3,8 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 import { readMarks } from '../../../platform/db/stale/read-marks.ts'
 import { uuidArray } from '../../../platform/db/statements/by-ids.ts'
+import { readTogether } from '../../../platform/db/session.ts'
+import { PLAN_ONCE } from '../../../platform/db/statements/plan-once.ts'
 import { HELD_HOMES } from '../../../core/penduduk/penerima.ts'
 import { findIds } from '../circle.ts'
 import { inStretch, type Stretch } from '../stretches.ts'
@@ -24,9 +26,11 @@ export async function findStale(act: Act, stretch: Stretch): Promise<Stale | nul
   const { kode_kabkota, isWide } = stretch
   const versi = await findBuilt(act, kode_kabkota)
   if (versi === null) return null
-  const marks = await readMarks(act, kode_kabkota)
+  const [marks, others] = await readTogether(act, [
+    () => readMarks(act, kode_kabkota),
+    () => findSeenOtherwise(act, stretch),
+  ])
   if (marks.isWhole) return null
-  const others = await findSeenOtherwise(act, stretch)
   if (marks.ids.length + others.length > (isWide ? MOST_IN_REGENCY : MOST_IN_PART)) return null
   const { individu, keluarga } = await findTouched(act, kode_kabkota, marks.ids)
   const touched = {
@@ -49,7 +53,7 @@ async function findSeenOtherwise(act: Act, stretch: Stretch): Promise<Member[]> 
     ...(act.luar.includes('kementerian') ? [sql`${members} and keluarga_id = any (array(${held}))`] : []),
   ]
   if (parts.length === 0) return []
-  const query = sql<Member>`${sql.join(parts, sql` union all `)}`
+  const query = sql<Member>`${PLAN_ONCE} ${sql.join(parts, sql` union all `)}`
   return (await withScope(act, SCOPE.staleMarks, () => query.execute(act.tx))).rows
 }
 
