@@ -8161,6 +8161,17 @@ create table jam_laptop (
 );
 grant insert, select, update on jam_laptop to setara_pekerja, setara_petugas;
 
+create table terhalang (
+  waktu timestamptz not null,
+  impor uuid[] not null,
+  lainnya uuid[] not null,
+  kode_kabkota text not null,
+  primary key (kode_kabkota)
+);
+create policy sistem on terhalang using likely((dalam_lingkup(kode_kabkota, null) and (peran_sesi() = 'sistem')));
+grant select on terhalang to setara_nasional, setara_pekerja, setara_petugas;
+grant delete, insert, update (waktu, impor, lainnya) on terhalang to setara_pekerja;
+
 create or replace function sebar(tabel regclass, kolom text default null) returns void language plpgsql as $$
 begin
   if not exists (select from pg_extension where extname = 'citus') then return; end if;

@@ -119,6 +119,7 @@ const CHANGEABLE = [
   'delete susunan', // an office's layout
   'delete tantangan', // used once
   'delete temuan_pindah', // the copy of a complaint that is withdrawn or erased
+  'delete terhalang', // the backlog is small again, by setara_pekerja
   'delete ubahan_catatan', // confirmed or obsolete, by setara_pekerja
   'delete unduhan', // a day after the file was ready, by setara_pekerja
   'delete usul_daerah', // withdrawn or refused before it was decided
@@ -255,6 +256,7 @@ const CHANGEABLE = [
   'update tawaran', // its result, once
   'update telaah', // a text about somebody who is erased, by setara_pekerja
   'update temuan_bukaan', // closed, once
+  'update terhalang', // searched again, by setara_pekerja
   'update tiket', // another PIN; when it was opened
   'update tindak_lanjut', // how a finding ended, once
   'update tugas_lintas', // the judgement of a pair across two regencies

@@ -7,7 +7,7 @@ import { isShownTo } from '../../core/perkara/case-team.ts'
 import { IS_HELPED, IS_UNPROTECTED, LACKS_NIK } from '../../records/padan/public.ts'
 import { BOARD } from './board-store.ts'
 import { findDoubles } from './find-doubles.ts'
-import { type Among, findUnpaid } from './find-unpaid.ts'
+import { findUnpaid } from './find-unpaid.ts'
 import { linesInForceSql } from '../../core/kepesertaan/ask/list-lines.ts'
 import { lastPayeeBirth } from '../../core/penduduk/penerima.ts'
 import { periodeOf } from '../../core/periode/wib.ts'
@@ -46,23 +46,29 @@ interface Faulty {
   tenggat: Date | null
 }
 
+/** Among `only` these people, and those whose proposal waits for a repair; by default among everybody. */
 export async function findBlocked(
   act: Act,
   kode_kabkota: string,
-  among: Among = 'everybody',
+  only?: readonly string[],
 ): Promise<BlockedPerson[]> {
+  return (await searchBlocked(act, kode_kabkota, only)).people
+}
+
+/** Also the ids of everybody who blocks something, grouped where mending one is enough. */
+export async function searchBlocked(
+  act: Act,
+  kode_kabkota: string,
+  only?: readonly string[],
+): Promise<{ people: BlockedPerson[]; matters: string[][] }> {
   const lists = await findLists(act, kode_kabkota)
   const lines = lists.length > 0 ? await findWaiting(act, kode_kabkota) : []
   const linesOf = Map.groupBy(lines, (line) => line.keluarga_id)
   const unpaid = new Map(
-    (await findUnpaid(act, kode_kabkota, lists, among)).map((one) => [one.individu_id, one]),
+    (await findUnpaid(act, kode_kabkota, lists, only)).map((one) => [one.individu_id, one]),
   )
-  const faulty = await findFaulty(
-    act,
-    kode_kabkota,
-    [...unpaid.keys(), ...linesOf.keys()],
-    [...linesOf.keys()],
-  )
+  const families = only ? [] : [...linesOf.keys()]
+  const faulty = await findFaulty(act, kode_kabkota, only ?? [...unpaid.keys(), ...families], families)
   const blocked = faulty.filter(
     (one) =>
       one.tenggat !== null ||
@@ -71,8 +77,10 @@ export async function findBlocked(
       linesOf.get(one.keluarga_id)?.some((line) => isAwaited(one, line)),
   )
   // one NIK is enough to pay a family
-  const matters = Map.groupBy(blocked, (one) => (one.lacksPayee && !one.tenggat ? one.keluarga_id : one))
-  const people = [...matters.values()].flatMap(
+  const matters = [
+    ...Map.groupBy(blocked, (one) => (one.lacksPayee && !one.tenggat ? one.keluarga_id : one)).values(),
+  ]
+  const people = matters.flatMap(
     (members) => members.find((one) => unpaid.get(one.individu_id)?.isPayee) ?? members.slice(0, 1),
   )
   const lacksOnlyNik = (one: Faulty): boolean =>
@@ -80,6 +88,18 @@ export async function findBlocked(
     one.isPlain &&
     one.tenggat === null &&
     !linesOf.get(one.keluarga_id)?.some((line) => line.alasan !== WAITS_FOR_NIK && isAwaited(one, line))
+  return {
+    people: await describeBlocked(act, kode_kabkota, people, lacksOnlyNik),
+    matters: matters.map((members) => members.map((one) => one.individu_id)),
+  }
+}
+
+async function describeBlocked(
+  act: Act,
+  kode_kabkota: string,
+  people: readonly Faulty[],
+  lacksOnlyNik: (one: Faulty) => boolean,
+): Promise<BlockedPerson[]> {
   const doubles = await findDoubles(
     act,
     kode_kabkota,
@@ -124,6 +144,8 @@ async function findFaulty(
   // the statement below is dear to plan, and a province asks for each of its regencies
   if (people.length + families.length === 0 && (await first.execute(act.tx)).rows.length === 0) return []
   const lastAdultBirth = lastPayeeBirth(periodeOf(act.now))
+  // the job searches for every case team
+  const isShown = act.actor.peran === 'sistem' ? sql`true` : isShownTo(act)
   const { rows } = await sql<Faulty>`
     with tertahan as (select individu_id, min(tenggat) as tenggat ${held} group by individu_id),
     keliru as materialized (
@@ -152,7 +174,7 @@ async function findFaulty(
     join individu i on i.individu_id = k.individu_id and i.${here}
     left join anggota_keluarga a on a.individu_id = i.individu_id and a.kode_kabkota = i.kode_kabkota and a.sampai is null
     where (k.tanpa_nik or k.ditunggu or k.tenggat is not null)
-      and i.status_hidup = 'hidup' and i.digabung_ke is null and ${isShownTo(act)}
+      and i.status_hidup = 'hidup' and i.digabung_ke is null and ${isShown}
     order by a.hubungan_keluarga, i.individu_id`.execute(act.tx)
   return rows
 }

@@ -1,7 +1,6 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { uuidArray } from '../../platform/db/statements/by-ids.ts'
-import { createBacklogCache } from '../../core/work/backlog.ts'
 import { findReceives, type OwnList, type Receives } from '../../core/kepesertaan/receives.ts'
 import { HUBUNGAN } from '../../core/penduduk/keluarga/keluarga.ts'
 import { findPenerima, lastPayeeBirth } from '../../core/penduduk/penerima.ts'
@@ -19,27 +18,18 @@ export interface Unpaid {
 
 type Member = Record<'individu_id' | 'keluarga_id', string>
 
-/** `recent`: in a large backlog, only the people of a search in the last minutes are checked again. */
-export type Among = 'everybody' | 'recent'
-
-const lastFound = createBacklogCache<readonly string[]>()
-
 export async function findUnpaid(
   act: Act,
   kode_kabkota: string,
   lists: readonly OwnList[],
-  among: Among,
+  only?: readonly string[],
 ): Promise<Unpaid[]> {
-  const known = among === 'recent' ? lastFound.get(act, kode_kabkota) : undefined
-  const people = await findPeopleWithoutNik(act, kode_kabkota, known)
+  const people = await findPeopleWithoutNik(act, kode_kabkota, only)
   const members = people.filter(({ mayBePayee }) => mayBePayee)
-  const unpaid = [
+  return [
     ...(await keepAided(act, kode_kabkota, lists, members)),
     ...(await keepPaidThemselves(act, kode_kabkota, lists, people)),
   ]
-  const value = unpaid.map((one) => one.individu_id)
-  if (!known) lastFound.set(act, { value, rows: people.length }, kode_kabkota)
-  return unpaid
 }
 
 async function keepAided(

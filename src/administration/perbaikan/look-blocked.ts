@@ -3,6 +3,7 @@ import { say } from '../../platform/lib/language.ts'
 import { dateOf, lastOf } from '../../core/periode/wib.ts'
 import type { Cell, Section } from '../../core/perkara/look.ts'
 import { INBOX, withQuery } from '../../core/perkara/queue/queue-address.ts'
+import { formatItemCount } from '../../core/work/capped-count.ts'
 import { byDue, isLate, readWork } from '../../core/work/read-work.ts'
 import { openNames } from '../../intake/impor/public.ts'
 import { blockedAidWork, blockedBatchWork } from './blocked-work.ts'
@@ -24,10 +25,10 @@ export async function lookBlocked(act: Act): Promise<Blocked | null> {
     act,
     shown.flatMap((one) => one.individu_id ?? []),
   )
-  const rows = shown.map(({ individu_id, jumlah, due, href = BOARD }): Cell[] => [
+  const rows = shown.map(({ individu_id, due, href = BOARD, ...size }): Cell[] => [
     {
-      text: jumlah
-        ? say('terhalang.jumlah', { jumlah })
+      text: size.jumlah
+        ? say('terhalang.jumlah', { jumlah: formatItemCount([size]) })
         : (names.get(individu_id ?? '')?.nama_lengkap ?? say('orang.dilindungi')),
       href,
     },

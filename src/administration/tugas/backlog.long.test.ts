@@ -8,6 +8,7 @@ import { orang } from '../../../test/support/people.ts'
 import { createBlocked } from '../../../test/support/records/blocked.ts'
 import {
   act,
+  actor,
   createCitizen,
   createRegency,
   DESA,
@@ -15,14 +16,17 @@ import {
   runWithout,
 } from '../../../test/support/regency.ts'
 import { storeEarlier } from '../../../test/support/aid/catatan-bantuan.ts'
+import { runQueued } from '../../../test/support/queued-jobs.ts'
 import { insertKabar } from '../../core/kabar/kabar-store.ts'
-import { sealIndividu } from '../../core/penduduk/change-individu.ts'
 import { createIndividuBulk } from '../../core/penduduk/individu-store.ts'
 import { KEPT_MS, LARGE_BACKLOG } from '../../core/work/backlog.ts'
 import { countItems } from '../../core/work/read-work.ts'
 import { closeRujukan } from '../../intake/rujukan/acts.ts'
 import { DECLARED } from '../../main/assembly/features.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
+import { referPeople } from '../../records/padan/public.ts'
+import { BLOCKED_JOB, storeBlocked } from '../perbaikan/blocked-store.ts'
+import { digestOf, findReferable } from '../perbaikan/refer-blocked.ts'
 import { readMatters } from './matters.ts'
 
 const testDb = await createTestDatabase({ hasRealPlans: true })
@@ -32,7 +36,7 @@ after(() => testDb.close())
 await runWithout(regency)
 
 const people = Array.from({ length: LARGE_BACKLOG + 500 }, (_, n) =>
-  orang(`Warga ${n}`, { kode_desa: DESA_LAIN }),
+  orang(`Warga ${n}`, { kode_desa: DESA_LAIN, sumber: 'impor' }),
 )
 await act(regency, 'sistem', async (own) => {
   await createIndividuBulk(own, people)
@@ -56,41 +60,52 @@ async function letMinutesPass() {
 }
 beforeEach(letMinutesPass)
 
-async function readNamed(who: 'budi' | 'hendra' | 'rina', name: string) {
+async function runSearch() {
+  await storeBlocked(regency.setara, actor('sistem'), {})
+  await runQueued(regency, BLOCKED_JOB)
+}
+
+async function readNamed(who: 'budi' | 'sri' | 'hendra' | 'rina', name: string) {
   const matters = await act(regency, who, (own) => readMatters(own, DECLARED))
   return matters.filter((one) => one.name.startsWith(name))
 }
 
-async function isBlocked(nama: string) {
-  const rows = (await readNamed('budi', 'terhalang')).flatMap((one) => [one, ...(one.rows ?? [])])
+async function isBlocked(nama: string, who: 'budi' | 'sri' = 'budi') {
+  const rows = (await readNamed(who, 'terhalang')).flatMap((one) => [one, ...(one.rows ?? [])])
   return rows.some(({ individu_id }) => individu_id === uuidFrom('individu', nama))
 }
 
 test('a referred payee leaves a large backlog at once', async () => {
   const fields = await createBlocked(regency, 'Dirujuk')
+  await runSearch()
   assert.equal(await isBlocked('Bu Dirujuk'), true)
   await ask('budi', 'POST', '/api/v1/anomali/referTerhalang', { ...fields, peristiwa_id: randomUUID() })
   assert.equal(await isBlocked('Bu Dirujuk'), false)
 })
 
-test('a payee whom a colleague seals leaves it at once', async () => {
+test('a payee whom a colleague seals leaves it at once, and stays that colleague’s task', async () => {
   await createBlocked(regency, 'Sembunyi')
+  await runSearch()
   assert.equal(await isBlocked('Bu Sembunyi'), true)
   const individu_id = uuidFrom('individu', 'Bu Sembunyi')
-  await act(regency, 'sri', (own) =>
-    sealIndividu(own, { individu_id, sumber: 'petugas', tanggal_sumber: '2026-11-19' }),
-  )
+  const sealing = { individu_id, diminta_oleh: 'diri', peristiwa_id: randomUUID() }
+  await ask('sri', 'POST', '/api/v1/individu/sealIndividu', sealing)
   assert.deepEqual([await isBlocked('Bu Sembunyi'), await isBlocked('Pak Sembunyi')], [false, true])
+  await runSearch()
+  assert.deepEqual([await isBlocked('Bu Sembunyi'), await isBlocked('Bu Sembunyi', 'sri')], [false, true])
 })
 
-test('a newly blocked payee is found by the next search, five minutes later', async () => {
-  const { keluarga_id } = await createCitizen(regency, 'Bu Baru')
+test('a newly blocked payee is found by the job’s next search, or by the page when the job has stopped', async () => {
+  await runSearch()
+  await createBlocked(regency, 'Baru')
   assert.equal(await isBlocked('Bu Baru'), false)
-  const aid = { program: 'BST', status: 'ikut', sumber: 'impor', tanggal_sumber: '2026-11-01' }
-  await storeEarlier(regency, [{ ...aid, kepesertaan_id: randomUUID(), keluarga_id, kode_kabkota: '3201' }])
-  assert.equal(await isBlocked('Bu Baru'), false)
-  await letMinutesPass()
+  await runSearch()
   assert.equal(await isBlocked('Bu Baru'), true)
+  await createBlocked(regency, 'Lambat')
+  for (const isFound of [false, false, true]) {
+    await letMinutesPass()
+    assert.equal(await isBlocked('Bu Lambat'), isFound)
+  }
 })
 
 test('the home page and the inbox cap a large count and say so, and its own page has the whole number', async () => {
@@ -118,6 +133,36 @@ test('the head’s print of late letters is a task of its own at once', async ()
   const before = await readNamed('hendra', 'kabar')
   await ask('hendra', 'GET', `/petugas/kabar/surat.pdf?cetakan=${randomUUID()}`)
   assert.equal((await readNamed('hendra', 'kabar')).length, before.length + 1)
+})
+
+test('a batch of over 500 payees is capped, and shrinks at once with what colleagues finish', async () => {
+  const pupils = people.slice(0, 510).map(({ individu_id }) => individu_id)
+  const record = (ids: readonly string[], status: string, tanggal_sumber: string) => {
+    const aid = { program: 'PIP', status, sumber: 'impor', tanggal_sumber, kode_kabkota: '3201' }
+    return storeEarlier(
+      regency,
+      ids.map((individu_id) => ({ ...aid, individu_id, kepesertaan_id: randomUUID() })),
+    )
+  }
+  const readInbox = async () => (await ask('budi', 'GET', '/petugas/tugas?golongan=identitas')).body
+  const findAll = () => act(regency, 'sri', (own) => findReferable(own, '3201'))
+  await record(pupils, 'ikut', '2026-11-01')
+  await runSearch()
+  assert.match(await readInbox(), /500\+ sekaligus/)
+  assert.match((await ask('budi', 'GET', '/petugas/perbaiki')).body, /500\+ orang yang bantuannya/)
+  const form = await ask('budi', 'GET', '/petugas/anomali/referTerhalang?kode_kabkota=3201')
+  assert.match(form.body, new RegExp(`${(await findAll()).length} orang yang bantuannya`))
+
+  await act(regency, 'sri', (own) => referPeople(own, randomUUID(), DESA_LAIN, pupils.toSorted().slice(-20)))
+  assert.match(await readInbox(), new RegExp(`\\b${(await findAll()).length} sekaligus`))
+
+  await record(pupils.toSorted().slice(0, 485), 'berhenti', '2026-11-02')
+  const left = await findAll()
+  assert.match(await readInbox(), new RegExp(`\\b${left.length} sekaligus`))
+
+  const fields = { kode_kabkota: '3201', daftar_rujukan: digestOf(left), peristiwa_id: randomUUID() }
+  await ask('sri', 'POST', '/api/v1/anomali/referTerhalang', fields)
+  assert.doesNotMatch(await readInbox(), /referTerhalang/)
 })
 
 test('the home page of a very long queue drops its most urgent case when others have ended it', async () => {

@@ -48,6 +48,7 @@ export const REGIONAL_JOBS: ReadonlySet<string> = new Set([
   'pengesahan.beku',
   'pengesahan.bergeser',
   'pengesahan.kirim',
+  'perbaikan.terhalang',
   'perlindungan.ikuti',
   'perlindungan.kotak',
   'perlindungan.minta',

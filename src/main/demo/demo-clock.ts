@@ -24,7 +24,7 @@ const POLL_MS = 25
  * each month and after the last scene, instead of hundreds of times.
  */
 const HOUSEKEEPING =
-  /\.(hapus|foto_hapus|buang|bersih)$|^(bnba|kemajuan|bulan|rencana)\.hitung$|^pendamping\.bantuan$|^bnba\.ringkas$|^keluarga\.menunggu_desil$|^perlindungan\.ikuti$/
+  /\.(hapus|foto_hapus|buang|bersih)$|^(bnba|kemajuan|bulan|rencana)\.hitung$|^pendamping\.bantuan$|^bnba\.ringkas$|^keluarga\.menunggu_desil$|^perlindungan\.ikuti$|^perbaikan\.terhalang$/
 
 export interface DemoClock extends Clock {
   keepHouse(): Promise<void>

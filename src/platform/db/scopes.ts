@@ -30,6 +30,8 @@ export const SCOPE = {
     'app.kabkota': kode_kabkota,
     'app.program': '',
   }),
+  /** Whose aid was held up at the last search. It decides only whom the session checks, never what it shows. */
+  blockedAid: { 'app.peran': 'sistem' },
   /** A review of one member holds for the household. Only its effect on that household may reach the answer. */
   reviews: { 'app.peran': 'sistem', 'app.desa': '', 'app.pendamping': '' },
   /** A visitor learns that there is an alarm about somebody whom she visits. None of its words may reach the answer. */

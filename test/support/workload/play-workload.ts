@@ -52,8 +52,15 @@ const IMPORT_MONTH = '2026-12'
 /** A month, per 1,000 families. */
 const DESK_HOURS = 8
 const WEEK_MINUTES = (DESK_HOURS * 60 * REGENCY_FAMILIES) / 1000 / WEEKS.length
-/** They only count figures, and no source of dated work reads those. */
-const COUNTING_JOBS = ['angka.hitung', 'indikator.hitung', 'bulan.hitung', 'bnba.hitung', 'rencana.hitung']
+/** They only count or search ahead, and no source of dated work needs them. */
+const COUNTING_JOBS = [
+  'angka.hitung',
+  'indikator.hitung',
+  'bulan.hitung',
+  'bnba.hitung',
+  'rencana.hitung',
+  'perbaikan.terhalang',
+]
 /** They read the whole register, so they run once a month. */
 const SLOW_JOBS = [
   'bnba.banding',

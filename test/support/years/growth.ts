@@ -22,7 +22,7 @@ const REASONS = {
   'the audit and its public proof': 'audit log_baris log_daftar log_leaf log_tile',
   'a month’s published figures': 'angka indikator indikator_batas corong_berjalan penilaian',
   'the present state, replaced in place': `jumlah_daftar kebutuhan kemajuan penanggung kotak_dibaca segel_kotak
-    ringkas_kabkota ringkas_keluarga ringkas_orang
+    ringkas_kabkota ringkas_keluarga ringkas_orang terhalang
     log_checkpoint log_keadaan log_sequencer pratinjau menunggu_desil pengasuhan ramalan angka_berjalan`,
   'a job deletes the old ones': 'bukaan indikator_daftar mitra_pesan ringkas_basi',
 }

@@ -3460,6 +3460,12 @@ export const COLUMNS = {
     kode_kabkota_tujuan: 'text',
     kode_kabkota: 'text',
   },
+  terhalang: {
+    waktu: 'timestamp with time zone',
+    impor: 'uuid[]',
+    lainnya: 'uuid[]',
+    kode_kabkota: 'text',
+  },
   tiket: {
     tiket: 'text',
     perkara_id: 'uuid',

@@ -287,6 +287,7 @@ export const TABLES_BY_OWNER: Readonly<Record<string, readonly string[]>> = {
     'pendamping_sesi',
     'persetujuan',
   ],
+  'src/administration/perbaikan': ['terhalang'],
   'src/administration/bukaan': ['bukaan_periksa', 'temuan_bukaan'],
   'src/administration/akses': ['kode_masuk'],
   'src/administration/permintaan': ['jawaban_luar'],
