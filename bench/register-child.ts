@@ -32,6 +32,8 @@ const impor = await runImpor(deps, actor, {
   chunks: readChunks(path),
   nama_berkas: 'register.csv',
   ...purpose,
+  // in a large synthetic register a few NIKs equal their card's number by chance, and the file would wait for this answer
+  said: { jawaban: { 'periksa.sama': 'nik' } },
   ...(second_id && { terdaftar_sejak: '2026-01' }),
 })
 const checked = since()
