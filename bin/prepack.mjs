@@ -4,6 +4,7 @@ import { globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:f
 import { stripTypeScriptTypes } from 'node:module'
 import { basename, join } from 'node:path'
 import { install, root } from './setup.mjs'
+import { trimLibraries } from './trim-libraries.mjs'
 
 // npm bundles what it finds in node_modules, and would silently pack a program without its libraries.
 // `npm pack` prints its own result on standard output.
@@ -20,3 +21,5 @@ for (const path of globSync('src/**/*.{ts,tsx}', { cwd: root })) {
   const code = name.endsWith('.ts') ? stripTypeScriptTypes(text) : compileModule(name, text)
   writeFileSync(join(COMPILED_FOLDER, nameCompiled(name, text)), code)
 }
+
+trimLibraries()
