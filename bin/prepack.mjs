@@ -1,6 +1,6 @@
 // @ts-check
 // Before `npm pack`.
-import { globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { globSync, readFileSync } from 'node:fs'
 import { stripTypeScriptTypes } from 'node:module'
 import { basename, join } from 'node:path'
 import { install, root } from './setup.mjs'
@@ -11,15 +11,15 @@ import { trimLibraries } from './trim-libraries.mjs'
 install(process.stderr)
 
 // Compiling 3,000 modules would take most of the first start.
-const { compileModule, nameCompiled, COMPILED_FOLDER } = await import('./compile.mjs')
-rmSync(COMPILED_FOLDER, { recursive: true, force: true })
-mkdirSync(COMPILED_FOLDER)
+const { compileModule, nameCompiled, writeCompiled } = await import('./compile.mjs')
+const modules = new Map()
 for (const path of globSync('src/**/*.{ts,tsx}', { cwd: root })) {
   if (/\.test\.|-for-test\.|\.d\.ts$/.test(path)) continue
   const [name, text] = [basename(path), readFileSync(join(root, path), 'utf8')]
   // types become spaces, so a stack trace has the lines of the source
   const code = name.endsWith('.ts') ? stripTypeScriptTypes(text) : compileModule(name, text)
-  writeFileSync(join(COMPILED_FOLDER, nameCompiled(name, text)), code)
+  modules.set(nameCompiled(name, text), code)
 }
+writeCompiled(modules)
 
 trimLibraries()

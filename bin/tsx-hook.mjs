@@ -5,7 +5,7 @@ import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
 import { flushCompileCache, registerHooks } from 'node:module'
 import { basename, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { compileModule, ESBUILD_VERSION, nameCompiled, COMPILED_FOLDER } from './compile.mjs'
+import { compileModule, ESBUILD_VERSION, nameCompiled, openCompiled } from './compile.mjs'
 
 /** A source map is twice as large as its code and stays in memory, so there is one only with --enable-source-maps. */
 const sourcemap = process.sourceMapsEnabled && 'inline'
@@ -17,6 +17,7 @@ const cache = join(
 
 const SOURCE = new URL('../src/', import.meta.url).href
 const isPackage = SOURCE.includes('/node_modules/')
+const readShipped = isPackage && !sourcemap ? openCompiled() : null
 
 /** Node holds a copy of each module's compiled code until its cache is flushed, which by itself it does only at the end. */
 const MODULES_PER_FLUSH = 100
@@ -57,7 +58,7 @@ function resolvePackage(specifier, context, nextResolve) {
 
 function findCode(name, text) {
   const file = nameCompiled(name, text)
-  const shipped = isPackage && !sourcemap ? read(join(COMPILED_FOLDER, file)) : null
+  const shipped = readShipped?.(file)
   return shipped ?? read(join(cache, file)) ?? keep(join(cache, file), compileModule(name, text, sourcemap))
 }
 
