@@ -135,6 +135,45 @@ test('what is installed has the versions of the lock file, and the installing ma
   assert.deepEqual([...new Set(native).intersection(new Set(packed))], [])
 })
 
+test('no library brings a source map, and the fonts keep their licence', () => {
+  const files = readdirSync(join(installed, 'node_modules'), { recursive: true, encoding: 'utf8' })
+  assert.deepEqual(
+    files.filter((path) => path.endsWith('.map')),
+    [],
+  )
+  assert.ok(files.includes('@expo-google-fonts/noto-emoji/LICENSE_FONT'))
+})
+
+/** Runs a script in the installed package, as the program's own modules are run. */
+function startScript(script: string) {
+  return start(['node', '--import', './bin/tsx-hook.mjs', '-e', script], { cwd: installed })
+}
+
+test('the trimmed libraries load, also those that no other test here needs', async () => {
+  const { dependencies } = JSON.parse(readFileSync(join(installed, 'package.json'), 'utf8'))
+  const code = readFileSync(join(installed, 'compiled', 'modules.txt'), 'utf8')
+  const loads = code
+    .matchAll(/(from |import\(|require\(|resolve\()['"](((?:@[\w-]+\/)?[\w-]+)[^'"]*)['"]/g)
+    .filter(([, , , name = '']) => name in dependencies)
+    .map(([, how, path]) => {
+      if (how === 'resolve(') return `fs.statSync(new URL(import.meta.resolve('${path}')))`
+      return how === 'require('
+        ? `module.createRequire(import.meta.url)('${path}')`
+        : `await import('${path}')`
+    })
+  const script = [...new Set(loads)].join('\n')
+  assert.match(script, /nodemailer/)
+  await finish(startScript(`import fs from 'node:fs'\nimport module from 'node:module'\n${script}`))
+})
+
+test('a stack trace names the line of the source', async () => {
+  const path = join(installed, 'src', 'platform', 'lib', 'codes', 'jcs.ts')
+  const lines = readFileSync(path, 'utf8').split('\n')
+  const line = 1 + lines.findIndex((text) => text.includes('throw new'))
+  const screen = await finish(startScript(`(await import('${path}')).canonicalJson()`), 1)
+  assert.ok(screen.includes(`at Module.canonicalJson (file://${path}:${line}:`), screen)
+})
+
 test('its help names the command as it is typed there', async () => {
   const help = start(['setara', '--help'])
   assert.equal((await help.ended)[0], 0)
@@ -427,7 +466,7 @@ test('the threads of the linkage engine run', async () => {
   assert.equal(JSON.parse(await finish(measure)).records, 200)
 })
 
-test('a service is upgraded to a second package and taken back; its data and the command follow', async () => {
+test('a service is upgraded to a second package, and with --full taken back; its data and the command follow', async () => {
   const { invitation, SETARA_PORT, address, restart } = await getService()
   execFileSync('chmod', ['u+w', join(place, 'bin')])
   const upgrade = (argv: readonly string[], env: NodeJS.ProcessEnv = {}) =>
@@ -450,6 +489,8 @@ test('a service is upgraded to a second package and taken back; its data and the
     'it is not installed over itself',
   )
 
+  // the way back is the same backup, switch and restart again
+  if (!IS_FULL) return
   await finish(upgrade(['node', join(installed, 'bin', 'setara.mjs'), 'perbarui']))
   await assertRuns(VERSI)
 })
