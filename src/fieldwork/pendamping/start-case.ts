@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import { type Act, type ActDeps, runAct } from '../../platform/audit/act.ts'
+import { inRegency } from '../../platform/db/citus.ts'
 import { enterScope, SCOPE, withScope } from '../../platform/db/scopes.ts'
 import { sidikOf } from '../../platform/keys/file-store.ts'
 import { openedSubjectKey, openSubjectKeys } from '../../platform/keys/keys-store.ts'
@@ -136,37 +137,41 @@ async function readFiled(act: Act, ids: readonly string[]): Promise<Map<string, 
 
 /** Creates the cases in the same way as a citizen's own form. */
 async function propose(act: Act, pendamping: Pendamping, list: readonly ClientFiling[]): Promise<Receipt[]> {
-  const found = await findSameForPublic(
-    act,
-    list.map(({ usul }) => usul.fakta),
-  )
-  const described: UsulIndividu[] = []
-  for (const [at, one] of list.entries()) {
-    const sama = found[at] ?? null
-    described.push({
+  const facts = list.map(({ usul }) => usul.fakta)
+  const found = await findSameForPublic(act, facts)
+  const known = await findKnownClients(act, facts, found)
+  const described = list.map(
+    (one, at): UsulIndividu => ({
       ...one.usul,
       // a protected client who forgot to ask for secrecy gets a sealed record too
-      jalur: sama?.isSealed ? 'khusus' : one.usul.jalur,
+      jalur: found[at]?.isSealed ? 'khusus' : one.usul.jalur,
       sumber_usulan: 'pendamping',
       kenal: 'tidak',
-      dipilih: await findKlien(act, one.usul.fakta, sama),
+      dipilih: known.get(at),
       bahasa: BAHASA.find((bahasa) => bahasa === one.persetujuan.bahasa),
       pernyataan: addConsentHash(pendamping, one),
-    })
-  }
+    }),
+  )
   return proposeIndividu(act, described)
 }
 
 /**
- * The person in the register with the same NIK, name, birth date and village. The companion gets the same answer with
- * or without a match, so this can't be used to look up a NIK.
+ * The people in the register with the same NIK, name, birth date and village, by their place in `facts`. The companion
+ * gets the same answer with or without a match, so this can't be used to look up a NIK.
  */
-async function findKlien(act: Act, fakta: IndividuFakta, sama: Same | null): Promise<string | undefined> {
-  if (sama?.cocok !== 'nik_nama') return undefined
-  const { rows } = await sql`
-    select from individu where individu_id = ${sama.individu_id} and kode_desa = ${fakta.kode_desa}
-      and tanggal_lahir = ${fakta.tanggal_lahir}::date and status_hidup = 'hidup'`.execute(act.tx)
-  return rows.length > 0 ? sama.individu_id : undefined
+async function findKnownClients(
+  act: Act,
+  facts: readonly IndividuFakta[],
+  found: readonly (Same | null)[],
+): Promise<Map<number, string>> {
+  const ids = found.map((sama) => (sama?.cocok === 'nik_nama' ? sama.individu_id : null))
+  const { rows } = await sql<{ at: number; individu_id: string }>`
+    select d.at::int - 1 as at, i.individu_id
+    from unnest(${ids}::uuid[], ${facts.map(({ kode_desa }) => kode_desa)}::text[],
+      ${facts.map(({ tanggal_lahir }) => tanggal_lahir)}::date[]) with ordinality as d (individu_id, kode_desa, lahir, at)
+    join individu i on i.individu_id = d.individu_id and i.kode_desa = d.kode_desa and i.tanggal_lahir = d.lahir
+    where i.status_hidup = 'hidup' and ${inRegency(act.tx, 'i')}`.execute(act.tx)
+  return new Map(rows.map(({ at, individu_id }) => [at, individu_id]))
 }
 
 /** The client's statement, with a hash of the consent. */

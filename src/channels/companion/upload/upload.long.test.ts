@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { xlsxOf } from '../../../../test/support/aid/invented-lists.ts'
 import { photographSheet } from '../../../../test/support/aid/anggaran.ts'
+import { createNumbered } from '../../../../test/support/aid/large-anggaran.ts'
 import { openCase } from '../../../../test/support/browser.ts'
 import {
   checkClientFile,
@@ -15,7 +16,8 @@ import {
   signInPendamping,
 } from '../../../../test/support/citizen/pendamping.ts'
 import { createTestDatabase } from '../../../../test/support/database.ts'
-import { act, createRegency, WINDOW_OPEN } from '../../../../test/support/regency.ts'
+import { countWork } from '../../../../test/support/operation/count-work.ts'
+import { act, createRegency, DESA, WINDOW_OPEN } from '../../../../test/support/regency.ts'
 import { readAnswer } from '../../../../test/support/twin/twins.ts'
 import { createWholeApp } from '../../../../test/support/whole-app.ts'
 import { commitPanggilan, drawPanggilan } from '../../../fieldwork/pendamping/callback/draw-callbacks.ts'
@@ -84,6 +86,22 @@ test('twenty families of a Kobo export take two submissions; who did not consent
   assert.match(readMain(later.sheet), /1 keluarga siap dikirim, 20 sudah.*Sudah dikirim 10 November 2026/)
   assert.deepEqual([...readSlips(await later.send()).keys()], ['Tuti Baru'])
   assert.equal(await countCases(pendamping), 21)
+})
+
+test('clients whom the register knows are recognised, without a statement for each', async () => {
+  const { pendamping, reader } = await begin('Dikenal', 100)
+  const known = (await createNumbered(regency, 28)).filter(({ kode_desa }) => kode_desa === DESA)
+  const rows = known.map(({ nama_lengkap, nik }) => `${nama_lengkap};${nik};1961-08-17`)
+  const countStatements = async (clients: number): Promise<number> =>
+    (await countWork(testDb.owner, () => sendClients(reader, rows.splice(0, clients)), 0)).statements
+  assert.equal(await countStatements(5), await countStatements(2))
+  const found = await testDb.owner.query('select individu_id from persetujuan where pendamping_id = $1', [
+    pendamping.pendamping_id,
+  ])
+  assert.deepEqual(
+    new Set(found.rows.map(({ individu_id }) => individu_id)),
+    new Set(known.map(({ individu_id }) => individu_id)),
+  )
 })
 
 test('a workbook with a repeat group gives each form its members', async () => {
