@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { FileRecord } from '../../platform/lib/formats/csv/csv-file.ts'
 import type { TableSheet } from '../../platform/lib/formats/table/table-sheet.ts'
-import { keepWorkbook } from './keep-workbook.ts'
+import { keepFinding, keepWorkbook } from './keep-workbook.ts'
 
 const recordsOf = (count: number) =>
   Array.from({ length: count }, (_, n) => ({ baris: n + 1, cells: [`${n}`] }))
@@ -70,4 +70,18 @@ test('only the last few workbooks are kept', async () => {
   for (const name of 'abcd') assert.equal((await createWorkbook(name, 1).open()).nama, name)
   assert.deepEqual(await readAll(await open()), recordsOf(1))
   assert.equal(counted.opened, 2)
+})
+
+test('a finding is made once for the same bytes and question, whatever its readers change', async () => {
+  const { open } = createWorkbook('found', 1)
+  let passes = 0
+  const find = async (sheet: TableSheet, asked = 'rows'): Promise<number[]> =>
+    keepFinding([sheet], asked, async () => [(passes += 1)])
+  const first = await find(await open())
+  first.fill(0)
+  assert.deepEqual(await find(await open()), [1])
+  assert.deepEqual(await find(await open(), 'columns'), [2])
+  assert.deepEqual(await find(await createWorkbook('rewritten', 1).open()), [3])
+  // a sheet that is made from it may have other rows
+  assert.deepEqual(await find({ ...(await open()) }), [4])
 })

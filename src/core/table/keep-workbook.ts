@@ -1,6 +1,7 @@
 // A workbook is opened again for its sheet, its review and its storing, and parsing it costs more than any of them.
 import { AsyncLocalStorage } from 'node:async_hooks'
-import { createSecretKey, hash, type KeyObject } from 'node:crypto'
+import { createHmac, createSecretKey, hash, type KeyObject } from 'node:crypto'
+import { deserialize, serialize } from 'node:v8'
 import { zstdCompressSync, zstdDecompressSync } from 'node:zlib'
 import { seal, unseal } from '../../platform/keys/cipher.ts'
 import type { FileRecord } from '../../platform/lib/formats/csv/csv-file.ts'
@@ -17,6 +18,8 @@ const BATCH = 250
 const MOST_CHARACTERS = 5_000
 /** For one workbook, compressed. Later rows are parsed again in each pass. */
 const MOST_BYTES = 16 * 2 ** 20
+const MOST_FINDINGS = 16
+const MOST_FINDING_BYTES = 2 ** 18
 
 /** The first records of a sheet, in sealed batches. */
 interface KeptSheet {
@@ -33,6 +36,8 @@ interface Outline {
 interface Kept {
   outline: Buffer
   sheets: KeptSheet[]
+  /** Sealed, by a keyed hash of what was asked. The one that was used last comes last. */
+  findings: Map<string, Buffer>
   size: number
   expiry: NodeJS.Timeout
 }
@@ -40,6 +45,8 @@ interface Kept {
 type Batches = AsyncIterable<FileRecord[]> | Iterable<FileRecord[]>
 
 const workbooks = new Map<string, Kept>()
+/** The sheets that were handed out. One that is made from them has other rows, and is not among these. */
+const origins = new WeakMap<TableSheet, { kept: Kept; n: number; key: KeyObject }>()
 /** A timer would hold on to its request, and so to the uploaded bytes. */
 const outsideRequest = AsyncLocalStorage.snapshot()
 
@@ -55,17 +62,48 @@ export async function keepWorkbook(bytes: Buffer, parse: () => Promise<TableFile
   const open = (): Promise<TableFile> => (parsing ??= parse())
   const kept = workbooks.get(name) ?? beginKeeping(name, key, await open())
   kept.expiry.refresh()
-  const { format, sheets }: Outline = JSON.parse(unpack(key, kept.outline))
+  const { format, sheets }: Outline = JSON.parse(unpack(key, kept.outline).toString())
   const readSheet = async (n: number) => (await open()).sheets[n]?.read() ?? []
   return {
     format,
-    sheets: sheets.map((sheet, n) => ({ ...sheet, read: () => readKept(kept, n, key, () => readSheet(n)) })),
+    sheets: sheets.map((outline, n) => {
+      const sheet = { ...outline, read: () => readKept(kept, n, key, () => readSheet(n)) }
+      origins.set(sheet, { kept, n, key })
+      return sheet
+    }),
   }
+}
+
+/**
+ * What a pass over these sheets finds, without the pass if an earlier reader has made it. It is kept with their rows, under
+ * the same key. `asked` must hold everything else that the result depends on, and the result must be plain data.
+ */
+export async function keepFinding<T>(
+  sheets: readonly TableSheet[],
+  asked: unknown,
+  find: () => Promise<T>,
+): Promise<T> {
+  const found = sheets.map((sheet) => origins.get(sheet))
+  const [first] = found
+  if (!first || found.some((one) => one?.kept !== first.kept)) return find()
+  const { key } = first
+  const { findings } = first.kept
+  const question = JSON.stringify([found.map((one) => one?.n), asked])
+  const name = createHmac('sha256', key).update(question).digest('base64')
+  const known = findings.get(name)
+  const result: T = known ? deserialize(unpack(key, known)) : await find()
+  const sealed = known ?? pack(key, serialize(result))
+  findings.delete(name)
+  if (sealed.length <= MOST_FINDING_BYTES) findings.set(name, sealed)
+  const [oldest = ''] = findings.keys()
+  if (findings.size > MOST_FINDINGS) findings.delete(oldest)
+  return result
 }
 
 function beginKeeping(name: string, key: KeyObject, file: TableFile): Kept {
   const expiry = outsideRequest(() => setTimeout(forget, KEPT_MS, name).unref())
-  const kept: Kept = { outline: pack(key, file), sheets: [], size: 0, expiry }
+  const outline = pack(key, JSON.stringify(file))
+  const kept: Kept = { outline, sheets: [], findings: new Map(), size: 0, expiry }
   forget(name)
   workbooks.set(name, kept)
   const [oldest = ''] = workbooks.keys()
@@ -88,7 +126,7 @@ async function* readKept(
   let given = 0
   for (const sealed of sheet.batches) {
     await pace()
-    const batch: FileRecord[] = JSON.parse(unpack(key, sealed))
+    const batch: FileRecord[] = JSON.parse(unpack(key, sealed).toString())
     given += batch.length
     yield batch
   }
@@ -100,7 +138,7 @@ async function* readKept(
     parsed += whole.length
     if (batch.length === 0) continue
     if (sheet.count === given && kept.size < MOST_BYTES && batch.every(isUsual)) {
-      const sealed = pack(key, batch)
+      const sealed = pack(key, JSON.stringify(batch))
       sheet.batches.push(sealed)
       sheet.count += batch.length
       kept.size += sealed.length
@@ -130,10 +168,10 @@ async function* gatherRecords(batches: Batches): AsyncGenerator<FileRecord[]> {
   yield gathered
 }
 
-function pack(key: KeyObject, value: unknown): Buffer {
-  return seal(key, '', zstdCompressSync(JSON.stringify(value)), Buffer.alloc(0))
+function pack(key: KeyObject, plain: Buffer | string): Buffer {
+  return seal(key, '', zstdCompressSync(plain), Buffer.alloc(0))
 }
 
-function unpack(key: KeyObject, sealed: Buffer): string {
-  return zstdDecompressSync(unseal(key, '', sealed)).toString()
+function unpack(key: KeyObject, sealed: Buffer): Buffer {
+  return zstdDecompressSync(unseal(key, '', sealed))
 }

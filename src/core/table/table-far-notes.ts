@@ -2,6 +2,7 @@ import type { FileRecord } from '../../platform/lib/formats/csv/csv-file.ts'
 import { explainFault } from '../../platform/lib/formats/table/table-fault.ts'
 import { isSixteenDigits } from '../../platform/lib/fields/nik.ts'
 import { pace } from '../../platform/lib/memory/pace.ts'
+import { keepFinding } from './keep-workbook.ts'
 import { Footnotes, MOST_NOTES } from './table-footnotes.ts'
 import { type LaidSheet, SAMPLE } from './table-layout.ts'
 import { HEADED, isRowOfData, type JudgedRecord, mentionFinder, personReader } from './table-notes.ts'
@@ -29,8 +30,17 @@ const MOST_PARTS = 3
 /** So many rows are kept for one footnote, and for a first name alone. */
 const MOST_ALIKE = 20_000
 
-/** One quick pass. A note mostly stands under the last row, but must be known before the first. */
+/** A note mostly stands under the last row, but must be known before the first. So they get a quick pass of their own. */
 export async function findFarTexts(one: LaidSheet): Promise<FarTexts> {
+  const { notes, texts } = await keepFinding([one.sheet], ['far texts', one.head?.last], () =>
+    searchSheet(one),
+  )
+  const footnotes = new Footnotes()
+  footnotes.notes.push(...notes)
+  return { footnotes, texts }
+}
+
+async function searchSheet(one: LaidSheet): Promise<Pick<Footnotes, 'notes'> & Pick<FarTexts, 'texts'>> {
   const footnotes = new Footnotes()
   const [telling, others]: [[number, string][], [number, string][]] = [[], []]
   await visitRecords(one, (record) => {
@@ -45,7 +55,7 @@ export async function findFarTexts(one: LaidSheet): Promise<FarTexts> {
     const kept = isTelling ? telling : others
     if (kept.push([record.baris, structuredClone(text)]) > MOST_NOTES) kept.shift()
   })
-  return { footnotes, texts: new Map([...telling, ...others]) }
+  return { notes: footnotes.notes, texts: new Map([...telling, ...others]) }
 }
 
 /** A long sheet thinned out for `findNotes`: its beginning, its texts, and the rows that those may be about. */

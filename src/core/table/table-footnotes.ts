@@ -31,7 +31,7 @@ const NOT_FOUND: Footnote = { text: '', parameter: 'saring.kaki' }
 
 /** The footnotes of one sheet. */
 export class Footnotes {
-  readonly #notes: (Footnote & { mark: string; baris: number })[] = []
+  readonly notes: (Footnote & { mark: string; baris: number })[] = []
   /** The sheet goes on below its sample, and its footnotes may stand there. */
   readonly #isCut: boolean
 
@@ -41,11 +41,11 @@ export class Footnotes {
   }
 
   see(record: FileRecord): void {
-    if (this.#notes.length >= MOST_NOTES || record.cells.some(isSixteenDigits)) return
+    if (this.notes.length >= MOST_NOTES || record.cells.some(isSixteenDigits)) return
     const whole = textOf(record)
     for (const text of NOTE.test(whole) ? whole.split(NEXT_NOTE) : []) {
       const mark = NOTE.exec(text)?.[1]
-      if (mark) this.#notes.push({ ...footnoteOf(text), mark, baris: record.baris })
+      if (mark) this.notes.push({ ...footnoteOf(text), mark, baris: record.baris })
     }
   }
 
@@ -55,7 +55,7 @@ export class Footnotes {
     for (const [at, cell] of cells.entries()) {
       const mark = MARKED.exec(cell.trim())?.[1]
       if (!mark) continue
-      const same = this.#notes.filter((one) => one.mark === mark)
+      const same = this.notes.filter((one) => one.mark === mark)
       const { text, parameter } = same.find((one) => one.baris >= baris) ?? same.at(-1) ?? NOT_FOUND
       const mayFollow = this.#isCut && AFTER_WORD.test(cell.trim())
       if (text !== '' || mayFollow || cell.includes('*)')) return { at, text, parameter }

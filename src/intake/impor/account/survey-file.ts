@@ -1,4 +1,5 @@
 import type { ChosenColumn, LeftOut } from '../../../platform/lib/formats/table/table-reading.ts'
+import { keepFinding } from '../../../core/table/keep-workbook.ts'
 import { MOST_WORDS } from '../../../core/table/table-tally.ts'
 import { watchPeople } from '../check/guard.ts'
 import type { Layout } from '../read/layout/lay-out.ts'
@@ -18,18 +19,42 @@ interface Arranged extends Confirmed {
   proposed?: Confirmed
 }
 
-/** A file read in one way, and what that gives. */
-export interface Waiting extends Arranged {
+type Surveying = Confirmed & Pick<Sender, 'kode_wilayah' | 'tanggal' | 'tujuan' | 'wilayah'>
+
+interface Survey {
   account: Account
-  families: readonly Family[]
   columns: readonly ChosenColumn<Kolom>[]
   leftOut: LeftOut
 }
 
+/** A file read in one way, and what that gives. */
+export interface Waiting extends Arranged, Survey {
+  families: readonly Family[]
+}
+
 /** Reads a file without the register and without its rules. */
 export async function surveyFile(arranged: Arranged, sent: Sender): Promise<Waiting> {
-  const { layout, susunan, kamus } = arranged
-  const input = { ...sent, susunan, kamus }
+  const { layout, kamus } = arranged
+  const { kode_wilayah, tanggal, tujuan, wilayah } = sent
+  // these say where the import stands, and change no row
+  const { tanya: _asks, ragu: _unsure, draf_enc: _draft, ...susunan } = arranged.susunan
+  const input = { kode_wilayah, tanggal, tujuan, wilayah, susunan, kamus }
+  const sheets = layout.sheets.map(({ sheet }) => sheet)
+  const survey = await keepFinding(sheets, describeSurvey(layout, input), () => countRecords(layout, input))
+  const families = await previewFamilies({ ...input, records: arrangeRecords(layout, input) })
+  return { ...arranged, ...survey, families }
+}
+
+/** All that a survey depends on, besides the file and the list of regions. */
+function describeSurvey(layout: Layout, { wilayah: _regions, susunan, ...sender }: Surveying): unknown {
+  const laid = layout.sheets.map(({ sheet: _rows, sample: _first, ...one }) => one)
+  // the database gives the fields back in an order of its own
+  const fields = Object.entries(susunan).toSorted(([a], [b]) => (a < b ? -1 : 1))
+  return ['survey', laid, layout.headings, layout.names, sender, fields]
+}
+
+async function countRecords(layout: Layout, input: Surveying): Promise<Survey> {
+  const { susunan, kamus } = input
   const records = arrangeRecords(layout, input)
   const tally = new Tally()
   const harmful: readonly string[] = HARMFUL
@@ -50,8 +75,7 @@ export async function surveyFile(arranged: Arranged, sent: Sender): Promise<Wait
   const words = unknown?.list() ?? []
   const account = accountOf(layout, susunan, { tally, words, doubts: watch?.end() })
   const columns = tally.listColumns(layout, susunan.kolom)
-  const families = await previewFamilies({ ...input, records })
-  return { ...arranged, account, columns, leftOut: tally.leftOut, families }
+  return { account, columns, leftOut: tally.leftOut }
 }
 
 /** Adds what the check found further down. The columns stay samples, so that the answers about the beginning remain choices. */
