@@ -32,6 +32,7 @@ import { type ExtraColumns, isResident, readExtraColumns } from '../read/layout/
 import type { Susunan } from '../read/layout/susunan.ts'
 import { UnknownWords } from '../read/values/words.ts'
 import { NOTHING_STORED, type Stored } from './stored.ts'
+import { readPrograms } from '../register/aid.ts'
 import { DayOrders } from './day-orders.ts'
 import { MOST_WORDS } from '../../../core/table/table-tally.ts'
 import { RECEIVED } from '../../../core/table/vocabulary/column-names.ts'
@@ -279,6 +280,7 @@ export class FirstPass {
       remarkFate({ ...record, held: undefined, waits: false }, this.#answers) === 'tunggu'
     const told = record.held && !hasRemark ? heldBitsOf(record.held) : words
     this.#keys.add(baris, read, mask | this.#scopeMask(read), this.#at, told, this.#regencyOf(read))
+    if (readPrograms(cells, this.#extra).length > 0) this.#keys.noteAid()
   }
 
   #regencyOf({ kode_desa }: Baris): number {

@@ -21,6 +21,8 @@ export const IS_SETTLED = 64
 export const IS_STORED_HEAD = 128
 /** Its NIK is that of its own person. */
 export const IS_KNOWN = 256
+/** The row says that its person receives aid. */
+export const HAS_AID = 512
 
 const COLUMNS = [
   'baris',
@@ -80,6 +82,12 @@ export class FileKeys {
     to.nama_b[i] = hashText(nama, NAMA_SEED_B)
     this.#setNoKk(i, read)
     to.tanggal[i] = isGoodTanggal(read.tanggal_lahir, at) ? read.tanggal_lahir : 0
+  }
+
+  /** About the record that was added last. */
+  noteAid(): void {
+    const { flags } = this.#columns
+    flags[this.count - 1] = (flags[this.count - 1] ?? 0) | HAS_AID
   }
 
   /** The place of the record with this row number. */

@@ -2,7 +2,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import type { FileSource } from '../../../platform/lib/formats/csv/csv-file.ts'
 import { markDuplicates } from '../check/check-file-keys.ts'
 import { holdTaken } from '../check/hold-taken.ts'
-import type { FileKeys } from '../check/file-keys.ts'
+import { type FileKeys, HAS_AID, IS_NAMELESS } from '../check/file-keys.ts'
 import { findMisread, isGone } from '../mend/settle-left.ts'
 import { BIT, NOT_STORED } from '../read/values/codes.ts'
 import type { RowToStore } from '../read/facts.ts'
@@ -49,8 +49,38 @@ export async function compareFile(
   keys?: FileKeys,
 ): Promise<void> {
   const summary = new Summary(['baru', 'sama', 'mungkin', 'berubah'])
-  const isEmpty = !(await run.act(hasAnybody))
   if (keys) markDuplicates(keys)
+  if (keys && !(await run.act(hasAnybody))) countAllUnknown(summary, keys, impor)
+  else await compareRecords(run, impor, source, { summary, keys })
+  await run.act((act) => summary.save(act, impor))
+}
+
+/** An empty register knows nobody, so what the check has noted is enough, and the file is not read again. */
+function countAllUnknown(summary: Summary, keys: FileKeys, impor: Impor): void {
+  const flags = keys.column('flags')
+  for (const [i, baris] of keys.column('baris').entries()) {
+    const [mask, own = 0] = [keys.mask(i), flags[i]]
+    if (!isDue({ mask })) continue
+    countUnknown(summary, impor, {
+      baris,
+      mask,
+      hasName: !(own & IS_NAMELESS),
+      hasAid: (own & HAS_AID) !== 0,
+    })
+    keys.settle(i, { isKnown: false, isHead: false })
+  }
+}
+
+function isDue(row: Pick<RowToStore, 'mask'>): boolean {
+  return !(row.mask & NOT_STORED) || isGone(row)
+}
+
+async function compareRecords(
+  run: ImporRun,
+  impor: Impor,
+  source: FileSource,
+  { summary, keys }: { summary: Summary; keys: FileKeys | undefined },
+): Promise<void> {
   const lanes = new Lanes(LANES)
   for await (const { list, ...columns } of readBatches(run, { ...impor, kursor: 0 }, source)) {
     const context = { impor, ...columns }
@@ -58,12 +88,7 @@ export async function compareFile(
       ? null
       : await run.act((act) => findMasks(act, impor, list[0]?.baris ?? 0, list.at(-1)?.baris ?? 0))
     for (const row of list) row.mask = keys?.mask(keys.indexOf(row.baris)) ?? masks?.get(row.baris) ?? 0
-    const due = list.filter((row) => !(row.mask & NOT_STORED) || isGone(row))
-    if (isEmpty) {
-      for (const row of due) countUnknown(summary, row, context)
-      for (const { baris } of due) keys?.settle(keys.indexOf(baris), { isKnown: false, isHead: false })
-      continue
-    }
+    const due = list.filter(isDue)
     await lanes.add(new Set(), async () => {
       const rows = withFacts(due, context)
       const { matches, found, replaced, held } = await run.act(async (act) => {
@@ -83,7 +108,6 @@ export async function compareFile(
     })
   }
   await lanes.end()
-  await run.act((act) => summary.save(act, impor))
 }
 
 /** It writes nothing. */
@@ -190,16 +214,21 @@ function count(
   }
   for (const row of matches.doubted.keys()) summary.addDoubted(isGone(row))
   summary.add('bantuan', found.filter(({ hal }) => hal === 'bantuan').length)
-  for (const row of rows)
-    if (!matches.known.has(row) && !matches.doubted.has(row)) countUnknown(summary, row, context)
+  for (const row of rows) {
+    if (matches.known.has(row) || matches.doubted.has(row)) continue
+    const { baris, mask, read, cells } = row
+    const hasAid = readPrograms(cells, context.extra).length > 0
+    countUnknown(summary, context.impor, { baris, mask, hasName: !isNameless(read.nama_lengkap), hasAid })
+  }
 }
 
-function countUnknown(summary: Summary, row: Omit<RowToStore, 'fakta'>, { impor, extra }: FileContext): void {
-  const isNew = !isGone(row) && !isNameless(row.read.nama_lengkap)
+type Unknown = Pick<RowToStore, 'baris' | 'mask'> & { hasName: boolean; hasAid: boolean }
+
+function countUnknown(summary: Summary, { tujuan }: Impor, row: Unknown): void {
+  const isNew = !isGone(row) && row.hasName
   // a second row about a new person makes nobody new
   if (!(isNew && row.mask & BIT.GANDA)) summary.addRow(isNew ? 'baru' : 'tak_ada', row.baris)
-  if (isNew && impor.tujuan === 'register' && readPrograms(row.cells, extra).length > 0)
-    summary.addRow('bantuan', row.baris)
+  if (isNew && tujuan === 'register' && row.hasAid) summary.addRow('bantuan', row.baris)
 }
 
 /** A register's misspelt name or other card is a difference, and no finding. Proposals keep the codes of KODE.md. */
