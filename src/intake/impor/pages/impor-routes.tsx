@@ -36,7 +36,7 @@ import {
 } from '../lead-impor.ts'
 import { doorOf, KINDS } from '../list-kinds.ts'
 import { DaftarImporPage, IMPOR, ImporPage, mayRead } from './impor-pages.tsx'
-import type { ImporDeps, ImporRun } from '../store/impor-run.ts'
+import { type ImporDeps, type ImporRun, withSharedFiles } from '../store/impor-run.ts'
 import { findImpor, findLeftImpor, type Impor, isOpen, listImpor, mayReread } from '../store/impor-store.ts'
 import { tellRalat } from '../mend/tell-ralat.ts'
 import { mendRow, readMore, requireMendable } from '../mend-row.ts'
@@ -239,7 +239,8 @@ function addImporPage(app: FastifyInstance, deps: ImporDeps): void {
   const routes = app.withTypeProvider<TypeBoxTypeProvider>()
   const schema = { params: Params, querystring: Sent }
   routes.get(`${IMPOR}/:impor_id`, { schema }, async (request, reply) => {
-    const { run, impor, actor } = await openRun(deps, request, request.params.impor_id)
+    const { run: opened, impor, actor } = await openRun(deps, request, request.params.impor_id)
+    const run = withSharedFiles(opened)
     const groups = ['ditinjau', 'selesai'].includes(impor.tahap) ? await groupFindings(run, impor) : null
     const kind = findAstray(impor)
     const may = {

@@ -23,6 +23,14 @@ export interface ImporRun extends ImporDeps {
   act<T>(fn: (act: Act) => Promise<T>): Promise<T>
 }
 
+/** For a page whose parts each open the same file: they share its bytes and its layout. It must replace no file. */
+export function withSharedFiles(run: ImporRun): ImporRun {
+  const opened = new Map<string, ReturnType<ImporFiles['read']>>()
+  const read: ImporFiles['read'] = (impor_id, key) =>
+    opened.getOrInsertComputed(impor_id, () => run.files.read(impor_id, key))
+  return { ...run, files: { ...run.files, read } }
+}
+
 /** The stored file of an import. Problem berkas.dimusnahkan. */
 export async function openKept({ files, act }: ImporRun, impor: Impor): Promise<FileSource> {
   const key = await act((own) => findFileKey(own, fileKeyIdOf(impor)))
