@@ -141,10 +141,11 @@ function listFaulty(
   { row: { mask, cells }, context: { header, extra } }: Compared,
   isMeant: (kode: Kode) => boolean,
 ): string[] {
-  const places = new Map<string, number>([...extra, ...Object.entries(header)])
   const names = kodeOf(mask)
     .filter(isMeant)
     .map((kode) => CATALOGUE[kode].kolom)
+  if (names.length === 0) return []
+  const places = new Map<string, number>([...extra, ...Object.entries(header)])
   return [...new Set(names)].filter((name) => readOptionalCell(cells[places.get(name) ?? -1]) !== '')
 }
 
