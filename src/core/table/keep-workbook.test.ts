@@ -75,7 +75,7 @@ test('only the last few workbooks are kept', async () => {
 test('a finding is made once for the same bytes and question, whatever its readers change', async () => {
   const { open } = createWorkbook('found', 1)
   let passes = 0
-  const find = async (sheet: TableSheet, asked = 'rows'): Promise<number[]> =>
+  const find = async (sheet: TableSheet, asked: unknown = 'rows'): Promise<number[]> =>
     keepFinding([sheet], asked, async () => [(passes += 1)])
   const first = await find(await open())
   first.fill(0)
@@ -84,4 +84,5 @@ test('a finding is made once for the same bytes and question, whatever its reade
   assert.deepEqual(await find(await createWorkbook('rewritten', 1).open()), [3])
   // a sheet that is made from it may have other rows
   assert.deepEqual(await find({ ...(await open()) }), [4])
+  assert.notDeepEqual(await find(await open(), new Set([1])), await find(await open(), new Set([2])))
 })

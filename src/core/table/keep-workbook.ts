@@ -88,7 +88,10 @@ export async function keepFinding<T>(
   if (!first || found.some((one) => one?.kept !== first.kept)) return find()
   const { key } = first
   const { findings } = first.kept
-  const question = JSON.stringify([found.map((one) => one?.n), asked])
+  // JSON would write every map and set alike
+  const question = JSON.stringify([found.map((one) => one?.n), asked], (_, value: unknown) =>
+    value instanceof Map || value instanceof Set ? [...value] : value,
+  )
   const name = createHmac('sha256', key).update(question).digest('base64')
   const known = findings.get(name)
   const result: T = known ? deserialize(unpack(key, known)) : await find()
