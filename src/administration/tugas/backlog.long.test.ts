@@ -23,6 +23,8 @@ import { KEPT_MS, LARGE_BACKLOG } from '../../core/work/backlog.ts'
 import { countItems } from '../../core/work/read-work.ts'
 import { closeRujukan } from '../../intake/rujukan/acts.ts'
 import { DECLARED } from '../../main/assembly/features.ts'
+import { rebuildOutdated } from '../../measures/bnba/derived/refresh.ts'
+import { readStoredTotals, TOTALS_JOB } from '../../measures/bnba/stored-totals.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { referPeople } from '../../records/padan/public.ts'
 import { BLOCKED_JOB, storeBlocked } from '../perbaikan/blocked-store.ts'
@@ -106,6 +108,13 @@ test('a newly blocked payee is found by the job’s next search, or by the page 
     await letMinutesPass()
     assert.equal(await isBlocked('Bu Lambat'), isFound)
   }
+})
+
+test('a large regency’s totals are counted as soon as its lists are rebuilt', async () => {
+  await act(regency, 'sistem', (own) => rebuildOutdated(own, '3201'))
+  await runQueued(regency, TOTALS_JOB)
+  const stored = await act(regency, 'hendra', readStoredTotals)
+  assert.ok((stored?.totals.get('penduduk')?.total ?? 0) >= people.length)
 })
 
 test('the home page and the inbox cap a large count and say so, and its own page has the whole number', async () => {

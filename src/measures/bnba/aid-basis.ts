@@ -16,7 +16,7 @@ export const MAIN_PROGRAMS: readonly string[] = ['PKH', 'BPNT', INSURANCE]
 export const VILLAGES_KEY = 'desa'
 
 /** A place with more people gets the answer that was stored with the home page's totals. */
-const MOST_PEOPLE_LIVE = 5_000
+export const MOST_PEOPLE_LIVE = 5_000
 const KABKOTA_DIGITS = 4
 
 /** What a number about aid rests on. */

@@ -20,6 +20,7 @@ import {
   aidListKeyOf,
   listAskedAid,
   MAIN_PROGRAMS,
+  MOST_PEOPLE_LIVE,
   selectStoredAid,
   type StoredRow,
   VILLAGES_KEY,
@@ -97,6 +98,13 @@ export function storeTotals(deps: ActDeps, sistem: Actor, isi: unknown): Promise
   const { kode_kabkota } = Object(isi)
   if (typeof kode_kabkota !== 'string') return runAct(deps, sistem, enqueueStale)
   return runAct(deps, { ...sistem, kabkota: kode_kabkota }, (act) => countRegency(act, kode_kabkota))
+}
+
+/** After bulk work. Until it is counted, a regency that has become large would be taken for small, and read whole by each list. */
+export async function recountLarge({ tx }: Act, kode_kabkota: string): Promise<void> {
+  const { rows } = await sql`select individu_id from ringkas_orang
+    where kode_kabkota = ${kode_kabkota} offset ${sql.lit(MOST_PEOPLE_LIVE)} limit 1`.execute(tx)
+  if (rows.length > 0) await enqueue(tx, { nama: TOTALS_JOB, isi: { kode_kabkota }, key: kode_kabkota })
 }
 
 async function enqueueStale(act: Act): Promise<void> {

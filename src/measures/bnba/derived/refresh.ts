@@ -3,6 +3,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { lockDerived, tryLockDerived } from '../../../platform/db/stale/lock-derived.ts'
 import { type Marks, readMarks } from '../../../platform/db/stale/read-marks.ts'
 import { uuidArray } from '../../../platform/db/statements/by-ids.ts'
+import { recountLarge } from '../stored-totals.ts'
 import { findBuilt } from './built-store.ts'
 import { rebuild, refill } from './fill-derived.ts'
 import { findTouched } from './touched.ts'
@@ -28,6 +29,7 @@ export async function rebuildOutdated(act: Act, kode_kabkota: string): Promise<v
   if (!(await needsRebuild(act, kode_kabkota, marks))) return
   await rebuild(act, kode_kabkota)
   await deleteMarks(act, kode_kabkota, marks)
+  await recountLarge(act, kode_kabkota)
 }
 
 /** Rebuilds a regency in any case. Returns the families whose rows were wrong although no mark said so, and notes that for the operator. */
