@@ -36,10 +36,12 @@ const site = await createSite()
 const { app, testDb, whole } = site
 const readClock = await openProcessorClock(testDb.owner)
 let village = ''
+let person = ''
 let periode = PERIODE
 try {
   await fillSite(site, people)
   village = await joinVillages()
+  person = await findResident()
   await appoint(testDb, 'pusdatin')
   await appoint(testDb, 'menteri')
   // its time would count toward the task that happens to run
@@ -68,13 +70,22 @@ async function joinVillages(): Promise<string> {
   )
   await createJobs(whole)['bnba.banding']?.run({}, randomUUID())
   await testDb.owner.query('vacuum analyze')
-  await createJobs(whole)['bnba.hitung']?.run({ kode_kabkota: REGENCY }, randomUUID())
+  for (const name of ['bnba.hitung', 'perbaikan.terhalang'])
+    await createJobs(whole)[name]?.run({ kode_kabkota: REGENCY }, randomUUID())
   return rows[0]?.kode_desa ?? ''
+}
+
+async function findResident(): Promise<string> {
+  const { rows } = await testDb.owner.query<{ individu_id: string }>(
+    `select individu_id from individu where kode_desa = $1 and status_hidup = 'hidup' order by nama_norm, tanggal_lahir limit 1`,
+    [village],
+  )
+  return rows[0]?.individu_id ?? ''
 }
 
 /** Seconds of processor time for doing it once. */
 function run({ name, address }: Task): Promise<number> {
-  if (address) return timePage(address.replace(':desa', village))
+  if (address) return timePage(address.replace(':desa', village).replace(':orang', person))
   const timer = { [ACT]: timeAct, [IMPORT]: timeImport, [DECISION]: timeDecision }[name]
   assert.ok(timer, name)
   return timer()

@@ -9,11 +9,13 @@ import { TASKS, type Task } from './daftar-tasks.ts'
 import { type BenchRow, printCount, printTarget } from './row.ts'
 
 const PEOPLE = 300_000
+/** A page takes at most so long, and nothing much longer than in the other commit. */
+const [MOST_MS, MOST_RATIO] = [1_000, 1.1]
 const CHILD = join('bench', 'daftar-child.ts')
 const COPIED = ['daftar-child.ts', 'daftar-tasks.ts', 'processor-time.ts', 'bulan-massal.ts']
 
 /**
- * The processor time of the pages that read derived rows, and of the writes that must mark them. A `commit` has the same register,
+ * The processor time of everyday pages, and of the writes that must mark derived rows. A `commit` has the same register,
  * and is asked in turns.
  */
 export function bench(people = PEOPLE, _sets?: string, commit?: string | null): Promise<BenchRow[]> {
@@ -40,10 +42,11 @@ async function measure(folders: readonly string[], people: number, commit = ''):
       rows.push({
         nama: `Processor time, ${printCount(people)} people: ${task.name}`,
         hasil: `${printCount(ours)} ms`,
+        ...(task.address && { allowance: printTarget(`≤ ${printCount(MOST_MS)} ms`, ours <= MOST_MS) }),
         ...(theirs !== undefined && {
           lantai: `${commit}: ${printCount(theirs)} ms`,
           ratio: ours / theirs,
-          allowance: printTarget(`ratio ≤ ${task.most}`, ours / theirs <= task.most),
+          allowance: printTarget(`ratio ≤ ${MOST_RATIO}`, ours / theirs <= MOST_RATIO),
         }),
       })
     }
