@@ -60,5 +60,5 @@ dependsOn:
       versionMin: "15"
       optional: false
     - name: Node.js
-      versionMin: "24"
+      versionMin: "26"
       optional: false
