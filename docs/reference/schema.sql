@@ -8226,6 +8226,7 @@ create or replace function dalam_lingkup(kabkota text, desa text) returns boolea
     return (nullif((((kabkota = current_setting('app.kabkota', true)) or ((current_setting('app.kabkota', true) = '*')
       and (current_user <> 'setara_petugas')) or (kabkota = any (string_to_array(nullif(current_setting('app.kabkota', true),
       ''), ',')))) and ((desa is null) or coalesce(((current_setting('app.desa', true) = '')
+      or (strpos(current_setting('app.desa', true), (((('[' || desa) || ',') || desa) || ']')) > 0)
       or ((desa) <@ (nullif(current_setting('app.desa', true), ''))::int8multirange)), true))), false) is not null);
 -- may call it: everybody
 
