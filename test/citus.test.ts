@@ -387,10 +387,10 @@ test('a write does not compute with time zones or the clock in `do update` or `r
 })
 
 test('only platform/db sets session values: set_config() stays on the coordinator', () => {
-  const sets = /set_config\(|'app\.\w+':|\benable_\w+:|\/db\/session\.ts'(?<!\{ with(Savepoint|Trial) \}.*)/
+  const sets = /set_config\(|'app\.\w+':|\benable_\w+:|\/db\/session\.ts'/
   const found = program.filter(({ path, text }) =>
     path.startsWith('src/platform/db/')
-      ? !/\/(session|pool)\.ts$/.test(path) && text.includes('set_config(')
+      ? !/\/(session-connection|pool)\.ts$/.test(path) && text.includes('set_config(')
       : sets.test(text),
   )
   assertNone(

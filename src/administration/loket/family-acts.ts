@@ -1,5 +1,5 @@
 import type { Act } from '../../platform/audit/act.ts'
-import { readTogether } from '../../platform/db/session.ts'
+import { readTogether } from '../../platform/db/read-together.ts'
 import type { Family, Member } from '../../records/individu/public.ts'
 import { POOR_AND_LISTED } from '../../benefits/pbi/grounds.ts'
 import { findUninsured, proposePbi } from '../../benefits/pbi/propose-pbi.ts'

@@ -8,7 +8,7 @@ import type { Receives } from '../../core/kepesertaan/receives.ts'
 import { formatPeriode, formatTanggal } from '../../core/periode/calendar.ts'
 import type { Cell, Section } from '../../core/perkara/look.ts'
 import { NEIGHBOURS } from '../../platform/db/protection.ts'
-import { readTogether } from '../../platform/db/session.ts'
+import { readTogether } from '../../platform/db/read-together.ts'
 import {
   type Family,
   formatAidState,

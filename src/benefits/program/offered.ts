@@ -6,7 +6,7 @@ import { PROGRAMS } from '../../core/aturan/load-programs.ts'
 import { ANY_REGENCY } from '../../core/kepesertaan/ask/regency.ts'
 import { statementsSql } from '../../core/kepesertaan/ask/statements.ts'
 import { isReal } from '../../platform/db/installation/installation-store.ts'
-import { readTogether } from '../../platform/db/session.ts'
+import { readTogether } from '../../platform/db/read-together.ts'
 import { EXAMPLE, isExample } from '../../core/aturan/example.ts'
 
 /** Small tables, one of which has a row as soon as a programme is used. */

@@ -5,7 +5,7 @@ import type { Keperluan } from '../../platform/audit/keperluan.ts'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
 import { getSubjectKey, openedSubjectKey, openSubjectKeys } from '../../platform/keys/keys-store.ts'
 import { Problem } from '../../platform/lib/problem.ts'
-import { readTogether } from '../../platform/db/session.ts'
+import { readTogether } from '../../platform/db/read-together.ts'
 import type { IndividuFakta, IndividuVersi, ProtectionLevel, Sumber } from './individu.ts'
 import { faktaCell } from './individu-store.ts'
 

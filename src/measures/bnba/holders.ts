@@ -1,7 +1,7 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { arrayOf } from '../../platform/db/insert-rows.ts'
-import { readTogether } from '../../platform/db/session.ts'
+import { readTogether } from '../../platform/db/read-together.ts'
 import { type Asked, receivesSql, refusesSql } from '../../core/kepesertaan/receives.ts'
 import { startOfDate } from '../../core/periode/wib.ts'
 import { verifikasiStandsSql } from '../../core/perkara/undo/standing.ts'

@@ -7,7 +7,7 @@ import { act, createCitizen, createRegency } from '../../../test/support/regency
 import type { Act } from '../audit/act.ts'
 import { withPlan, withTimeout } from './plans.ts'
 import { enterScope, SCOPE, withScope } from './scopes.ts'
-import { readTogether } from './session.ts'
+import { readTogether } from './read-together.ts'
 import { withSavepoint } from './session-connection.ts'
 
 const testDb = await createTestDatabase({ hasRealPlans: true })

@@ -78,23 +78,9 @@ export function saveSession(tx: Tx): () => void {
   return () => void (session.stack = stack)
 }
 
-type Reads<T> = { [Name in keyof T]: () => T[Name] | Promise<T[Name]> }
-
-/**
- * Runs reads that don't depend on each other side by side, so that their statements share round trips. Each has session
- * values of its own: what one widens, no other sees. It ends when all have, and fails with the first one's error.
- */
-export async function readTogether<T extends [] | object>({ tx }: { tx: Tx }, reads: Reads<T>): Promise<T> {
-  const { stack } = sessionOf(tx)
-  const running = Object.values<() => unknown>(reads).map(async (read) =>
-    parts.run(new Map(parts.getStore()).set(tx, { stack }), read),
-  )
-  const results = (await Promise.allSettled(running)).map((one) => {
-    if (one.status === 'rejected') throw one.reason
-    return one.value
-  })
-  if (Array.isArray(reads)) return results as T
-  return Object.fromEntries(Object.keys(reads).map((name, at) => [name, results[at]])) as T
+/** Runs `fn` with a copy of the session, so that its changes reach nobody else. */
+export function runAsPart<T>(tx: Tx, fn: () => T): T {
+  return parts.run(new Map(parts.getStore()).set(tx, { ...sessionOf(tx) }), fn)
 }
 
 function sessionOf(tx: Tx): Session {

@@ -20,7 +20,7 @@ import { lookLedger } from './family-ledger.ts'
 import { type DatedRow, formatFactRow } from './history.ts'
 import { findSerumah } from '../../../core/penduduk/hunian/serumah.ts'
 import { isVillageRegister } from '../../../platform/db/installation/pihak.ts'
-import { readTogether } from '../../../platform/db/session.ts'
+import { readTogether } from '../../../platform/db/read-together.ts'
 
 /** Where the family lives, its card, and its telephone number. */
 export async function lookAddress(act: Act, family: Family, wilayah: WilayahList): Promise<readonly Cell[]> {

@@ -1,6 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
-import { readTogether } from '../../../platform/db/session.ts'
+import { readTogether } from '../../../platform/db/read-together.ts'
 import { listOwn } from '../../../benefits/anggaran/own-anggaran.ts'
 import { findPlaces } from '../../../benefits/kelayakan/public.ts'
 import { findInsured } from '../../../benefits/pbi/tempat.ts'

@@ -44,7 +44,7 @@ import { findPersonActs, GONE } from './person-acts.ts'
 import { askPurpose, offerEmergency, PersonPage } from './person-page.tsx'
 import { findAid, formatAidLines, listAidLines } from '../../../administration/loket/family-aid.ts'
 import { isVillageRegister } from '../../../platform/db/installation/pihak.ts'
-import { readTogether } from '../../../platform/db/session.ts'
+import { readTogether } from '../../../platform/db/read-together.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import {
   type FactTile,
@@ -166,7 +166,7 @@ async function lookOwn(
   hari: string,
 ): ReturnType<typeof lookPerson> {
   const own = await lookPerson(act, person, hari, deps.wilayah)
-  return { ...own, sections: await markSilenced(act, own.sections) }
+  return { ...own, sections: [...(await markSilenced(act, own.sections))] }
 }
 
 interface Home {
