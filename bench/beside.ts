@@ -1,4 +1,4 @@
-import { spawnSync } from 'node:child_process'
+import { execFileSync, spawnSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, unlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { LaunchProblem } from '../src/platform/db/launch-problem.ts'
@@ -28,8 +28,6 @@ export function findCommit(name: string): string {
 /** Runs a commit's own bench of this name, with its own packages. Returns what it printed. */
 export function runAt(commit: string, name: string, jumlah?: number): Promise<string> {
   return withCommit(commit, (cwd) => {
-    // without the link to ours, the program installs its own
-    if (readLock(cwd) !== readLock(root)) unlinkSync(join(cwd, 'node_modules'))
     const size = jumlah === undefined ? [] : ['--jumlah', String(jumlah)]
     const { SETARA_UJI: _ours, ...env } = process.env
     const { status, stdout } = spawnSync(process.execPath, ['bin/setara.mjs', 'bench', name, ...size], {
@@ -54,10 +52,16 @@ export async function withCommit<T>(commit: string, work: (folder: string) => T 
   try {
     const folder = join(home, commit)
     unpackVersion(commit, folder)
+    if (readLock(folder) !== readLock(root)) installOwn(folder)
     return await work(folder)
   } finally {
     rmSync(home, { recursive: true, force: true })
   }
+}
+
+function installOwn(cwd: string): void {
+  unlinkSync(join(cwd, 'node_modules'))
+  execFileSync('npm', ['ci', '--no-audit', '--no-fund', '--ignore-scripts', '--prefer-offline'], { cwd })
 }
 
 function readLock(folder: string): string {
