@@ -80,7 +80,7 @@ async function storeRegency(act: Act, kode_kabkota: string): Promise<void> {
   const { people, matters } = await searchBlocked(act, kode_kabkota)
   const batch = people.filter((one) => one.needsReferral && one.isImported).toSorted(byDue)
   const impor = new Set(batch.map((one) => one.individu_id))
-  // all of a matter's members, because it depends on the reader who stands for it
+  // Who stands for a family depends on the reader, so all its members are kept. In the batch the next search replaces her.
   const lainnya = matters.filter((members) => !members.some((id) => impor.has(id))).flat()
   await sql`
     insert into terhalang (waktu, impor, lainnya, kode_kabkota)

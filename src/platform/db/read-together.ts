@@ -5,7 +5,7 @@ type Reads<T> = { [Name in keyof T]: () => T[Name] | Promise<T[Name]> }
 
 /**
  * Runs reads that don't depend on each other side by side, so that their statements share round trips. Each has session
- * values of its own: what one widens, no other sees. It ends when all have, and fails with the first one's error.
+ * values of its own: what one widens, no other sees. It ends when all have, and of several errors throws that of the first in `reads`.
  */
 export async function readTogether<T extends [] | object>({ tx }: { tx: Tx }, reads: Reads<T>): Promise<T> {
   const running = Object.values<() => unknown>(reads).map(async (read) => runAsPart(tx, read))

@@ -57,7 +57,7 @@ export class SessionConnection implements DatabaseConnection {
     } catch (error) {
       const undo = CompiledQuery.raw('rollback to savepoint attempt; release savepoint attempt')
       // A lost connection fails here too, and its first error is the one to tell.
-      await this.#connection.executeQuery(undo).catch(() => undefined)
+      if (this.#isOpen) await this.#connection.executeQuery(undo).catch(() => undefined)
       this.#held = held
       this.#sent = undefined
       restore()
@@ -95,8 +95,10 @@ export class SessionConnection implements DatabaseConnection {
     const columns = names.map((name, at) => `current_setting($${at + 1}) as ${pg.escapeIdentifier(name)}`)
     const reading = this.#send(`${mark}select ${columns.join()}`, names).then(
       ({ rows: [row] }) => names.forEach((name) => this.#usual.set(name, row?.[name] ?? '')),
-      // the statement behind it fails with the same error
-      () => names.forEach((name) => this.#usual.delete(name)),
+      (error: unknown) => {
+        for (const name of names) this.#usual.delete(name)
+        throw error
+      },
     )
     for (const name of names) this.#usual.set(name, reading)
     await reading

@@ -6,7 +6,7 @@ import { beginSession } from './session.ts'
 import { SessionConnection } from './session-connection.ts'
 import type { Tx } from './transaction.ts'
 
-/** Only its words for beginning and ending a transaction are used. */
+/** Its driver begins and ends a transaction, and discards a connection whose rollback has failed or was never sent. */
 const dialect = new PostgresDialect({
   pool: () => Promise.reject(new Error('a transaction has its connection')),
 })
@@ -28,15 +28,15 @@ export async function transact<T>(
     try {
       const [, result] = await Promise.all([driver.beginTransaction(connection, { isolationLevel }), fn(tx)])
       // deferred constraints read the session's values too
-      await driver.commitTransaction(inSession)
+      const committing = driver.commitTransaction(inSession)
+      inSession.close()
+      await committing
       return result
     } catch (error) {
       inSession.close()
       // A lost connection fails here too, and its first error is the one to tell.
       await driver.rollbackTransaction(connection).catch(() => undefined)
       throw error
-    } finally {
-      inSession.close()
     }
   })
 }
