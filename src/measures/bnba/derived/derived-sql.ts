@@ -2,7 +2,6 @@ import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { rowsSql } from '../../../platform/db/insert-rows.ts'
 import { uuidArray } from '../../../platform/db/statements/by-ids.ts'
-import { siftSql } from '../circle.ts'
 import { periodeOf } from '../../../core/periode/wib.ts'
 import { openSealedOf, SEALED_ROW } from '../../../benefits/penetapan/public.ts'
 import type { Unit } from '../conditions.ts'
@@ -62,14 +61,17 @@ export function currentSql(
   return rows.length === 0 ? sql`(${stored}) i` : sql`(${stored} union all ${rowsSql(TABLES[table], rows)}) i`
 }
 
-/** Joins that give the rows `i` as `o`. Encrypted facts are opened only for the rows `i` of `opened`. */
+/**
+ * Joins that give the rows `i` as `o`. Encrypted facts are opened only for the rows `i` of `opened`. `ids`: those whose facts
+ * matter; null where none is asked.
+ */
 export async function joinPerson(
   act: Act,
   { asked, sieve }: Question,
   opened: Sql,
   columns: Columns = OF_PERSON,
-): Promise<Sql> {
-  if (!asked.some(isSealed)) return lateralSql(columns, 'o')
+): Promise<{ joins: Sql; ids: Sql | null }> {
+  if (!asked.some(isSealed)) return { joins: lateralSql(columns, 'o'), ids: null }
   const ignoresSchool = asked.every(({ name }) => name !== 'jenjang_sekolah')
   const { joins, ids } = await openSealedOf(
     act,
@@ -78,14 +80,18 @@ export async function joinPerson(
     sieve.matters,
     sql`(select i.individu_id, i.kode_desa, i.rentan_enc, make_date(i.tahun_lahir, 1, 1) as tanggal_lahir from ${opened})`,
   )
-  // spares the row policy for those who are on the list in no case
-  const sifted = siftSql('i.individu_id', sieve.isDecisive ? ids : undefined)
-  return sql`${joins} ${lateralSql({ ...columns, ...SEALED_COLUMNS }, 'o', sifted)}`
+  return { joins: sql`${joins} ${lateralSql({ ...columns, ...SEALED_COLUMNS }, 'o')}`, ids }
 }
 
-export function lateralSql(columns: Columns, alias: string, where: Sql = sql`true`): Sql {
+/** The same joins for somebody of whom no encrypted fact is known. */
+export const UNOPENED_PERSON: Sql = sql`cross join (select null::boolean as hamil, null::boolean as disabilitas,
+    null::boolean as disabilitas_berat, null::smallint as pekerjaan, null::text as jenjang_sekolah,
+    null::boolean as kelas_ujung, null::boolean as sakit_menahun) r
+  ${lateralSql({ ...OF_PERSON, ...SEALED_COLUMNS }, 'o')}`
+
+export function lateralSql(columns: Columns, alias: string): Sql {
   const named = Object.entries(columns).map(([name, value]) => sql`${value} as ${sql.ref(name)}`)
-  return sql`cross join lateral (select ${sql.join(named)} where ${where}) ${sql.ref(alias)}`
+  return sql`cross join lateral (select ${sql.join(named)}) ${sql.ref(alias)}`
 }
 
 export function allSql(conditions: readonly string[]): Sql {

@@ -66,7 +66,8 @@ export async function eligibleSql(
   const opened = sql`${members} ${lateralSql(OWN, 'o')}
     where i.keluarga_id in (select keluarga_id from (${families}) k) and ${allSql(opensRelatives ? [] : own)}`
   const { columns, programs } = await readColumns(act, question, summed, source.stretch)
-  const people = sql`select o.* from ${members} ${await joinPerson(act, question, opened, columns)}
+  const { joins } = await joinPerson(act, question, opened, columns)
+  const people = sql`select o.* from ${members} ${joins}
     where ${areTheirs} and ${allSql(sumsUp ? [] : own)}`
   const sums = membersSql(summed, answers, { periode: periodeOf(act.now), programs })
   const facts = [sql`c.*`, ...[...summed].map((name) => sql.ref(`m.${name}`))]

@@ -2,7 +2,7 @@ import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { withPlan } from '../../../platform/db/plans.ts'
 import type { AskedFact } from '../../../core/aturan/rules/facts-in.ts'
-import { findCircle } from '../circle.ts'
+import { findCircle, siftSql } from '../circle.ts'
 import { isByRule } from '../filter.ts'
 import { ask, type Question } from '../question.ts'
 import { isSealed } from '../sieve.ts'
@@ -16,6 +16,7 @@ import {
   lateralSql,
   OF_FAMILY,
   OF_PERSON,
+  UNOPENED_PERSON,
 } from './derived-sql.ts'
 import { eligibleSql, isRuleDerivable } from './eligible-sql.ts'
 import { findStale, isUnchanged } from './read-stale.ts'
@@ -78,7 +79,13 @@ async function fromPeople(act: Act, question: Question, source: DerivedSource): 
   const people = currentSql('individu', 'individu', source)
   const family = lateralSql(OF_FAMILY.individu, 'k')
   const plain = sql`${people} ${family} ${lateralSql(OF_PERSON, 'o')} where ${allSql(question.plain)}`
-  return sql`from ${people} ${family} ${await joinPerson(act, question, plain)} where ${allSql(question.where)}`
+  const where = allSql(question.where)
+  const { joins, ids } = await joinPerson(act, question, plain)
+  // It leaves out nobody who meets the filter, and is so plain that the server tests it before the row policy.
+  const sifted = ids
+    ? sql`(select i.* from ${people} ${family} ${UNOPENED_PERSON} where ${siftSql('i.individu_id', ids)} or (${where})) i`
+    : people
+  return sql`from ${sifted} ${family} ${joins} where ${where}`
 }
 
 async function fromFamilies(act: Act, question: Question, source: DerivedSource): Promise<Sql> {
@@ -86,7 +93,7 @@ async function fromFamilies(act: Act, question: Question, source: DerivedSource)
   const families = sql`${currentSql('keluarga', 'keluarga', source)} ${lateralSql(OF_FAMILY.keluarga, 'k')}`
   if (answers.length + onMember.length === 0) return sql`from ${families} where ${allSql(where)}`
   const people = currentSql('individu', 'keluarga', source)
-  const members = sql`${people} ${await joinPerson(act, question, people)}`
+  const members = sql`${people} ${(await joinPerson(act, question, people)).joins}`
   if (onMember.length > 0)
     return sql`from ${families} where ${allSql(where)}
       and exists (select o.individu_id from ${members} where o.keluarga_id = k.keluarga_id and ${allSql(onMember)})`
