@@ -4,7 +4,7 @@ type Rows<T> = ReadonlyMap<string, T>
 
 /** Regions by code, in groups: each regency's villages, and before them all larger regions. */
 export class RegionMap<T extends { kode: string }> {
-  readonly #groups = new Map<string, Rows<T> | Buffer>()
+  readonly #groups = new Map<string, Rows<T> | Uint8Array>()
 
   constructor(rows: Iterable<T>) {
     for (const [key, own] of Map.groupBy(rows, ({ kode }) => groupOf(kode)))
@@ -19,7 +19,7 @@ export class RegionMap<T extends { kode: string }> {
   readGroup(kode: string): Rows<T> | undefined {
     const key = groupOf(kode)
     const group = this.#groups.get(key)
-    if (!Buffer.isBuffer(group)) return group
+    if (!(group instanceof Uint8Array)) return group
     const rows = byKode(unpack<T>(group))
     this.#groups.set(key, rows)
     return rows
@@ -27,15 +27,16 @@ export class RegionMap<T extends { kode: string }> {
 
   *values(): Iterable<T> {
     for (const group of this.#groups.values())
-      yield* Buffer.isBuffer(group) ? unpack<T>(group) : group.values()
+      yield* group instanceof Uint8Array ? unpack<T>(group) : group.values()
   }
 
   /** Compresses each group until one of its regions is asked for. As objects, the nation's take over 20 MB. */
   pack(): void {
     for (const [key, group] of this.#groups) {
-      if (Buffer.isBuffer(group)) continue
-      // copied, because the result is a part of a larger buffer
-      this.#groups.set(key, Buffer.from(deflateRawSync(JSON.stringify([...group.values()]), { level: 1 })))
+      if (group instanceof Uint8Array) continue
+      const packed = deflateRawSync(JSON.stringify([...group.values()]), { level: 1 })
+      // Copied, because a Buffer is a part of Node's pool, and would keep all 64 kB of it.
+      this.#groups.set(key, new Uint8Array(packed))
     }
   }
 }
@@ -44,7 +45,7 @@ function groupOf(kode: string): string {
   return kode.length === 10 ? kode.slice(0, 4) : ''
 }
 
-function unpack<T>(packed: Buffer): T[] {
+function unpack<T>(packed: Uint8Array): T[] {
   return JSON.parse(inflateRawSync(packed).toString())
 }
 
