@@ -68,7 +68,7 @@ test("a family's page takes few round trips, with kept plans", { skip }, async (
 test("so does a person's page", { skip }, async () => {
   assertWithin(await countWork(owner, paths.openPerson), {
     trips: 15,
-    statements: 60,
+    statements: 85,
     plans: 5,
     buffers: 650,
   })

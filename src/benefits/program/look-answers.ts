@@ -15,7 +15,7 @@ import type { Reason, Row } from '../../core/aturan/rules/judge.ts'
 import { findFamily, findKnown, type KnownFamily } from './facts/known.ts'
 import { rulesAddress } from './look-program.ts'
 import { rupiah } from '../../core/aturan/look-rules.ts'
-import { keepOffered } from './offered.ts'
+import { findUnoffered } from './offered.ts'
 import type { Program } from '../../core/aturan/program.ts'
 import { readPrograms } from './publish/published-store.ts'
 import { sayReason } from '../../core/aturan/rules/say-rule.ts'
@@ -46,13 +46,12 @@ export async function askPrograms(
 ): Promise<Answers | null> {
   if (person.status_hidup !== 'hidup') return null
   const periode = periodeOf(act.now)
-  const [all, family] = await readTogether(act, [
+  const [all, known] = await readTogether(act, [
     () => readPrograms(act, periode),
-    () => findFamily(act, person),
+    async () => findKnown(act, await findFamily(act, person), periode),
   ])
   const programs = all.filter(({ program }) => program === (only ?? program))
   if (programs.length === 0) return null
-  const known = await findKnown(act, family, periode)
   const individu = known?.people.get(person.individu_id)
   if (!known || !individu) return null
   known.keluarga = { ...known.keluarga, ...assumed }
@@ -89,9 +88,13 @@ async function findProposed({ tx }: Act, person: Person, people: readonly string
  * office read neither dwelling nor aid, so they don't read this. No other member is named.
  */
 export async function lookAnswers(act: Act, person: Person, isReportedDead = false): Promise<Section[]> {
-  const answers = NEIGHBOURS.includes(act.actor.peran) ? null : await askPrograms(act, person)
+  if (NEIGHBOURS.includes(act.actor.peran)) return []
+  const [answers, unoffered] = await readTogether(act, [
+    () => askPrograms(act, person),
+    () => findUnoffered(act),
+  ])
   if (!answers) return []
-  const offered = await keepOffered(act, [...answers.list], ([program]) => program)
+  const offered = [...answers.list].filter(([program]) => !unoffered.includes(program))
   const rows = offered.map(([, { line }]) => (isReportedDead ? line.map(doubtLife) : line))
   return [{ title: 'Program mana yang cocok, dan mengapa', columns: ANSWER_COLUMNS, rows, isFolded: true }]
 }

@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
+import { readTogether } from '../../../platform/db/read-together.ts'
 import { findSeorangBulk } from '../../../core/penduduk/merged-store.ts'
 import { openRuleFacts, type RuleFacts } from '../../../core/penduduk/protection/rentan.ts'
 import { isEdgeClass, levelOn } from './school.ts'
@@ -56,16 +57,16 @@ export async function findMembers(
       return [records[0] ?? row.individu_id, { ...row, records }]
     }),
   )
-  const sealed = await openAll(act, [...people.keys()])
   const query = {
     regencies: [...new Set(regencies)],
     periode: awal.slice(0, 7),
     ids: { records: [...recordsOf.values()].flat(), families: ids },
   }
-  const barred = Map.groupBy(
-    await findBarred(act, query, (kode) => FOR_PEOPLE.includes(kode)),
-    ({ id }) => id,
-  )
+  const [sealed, bars] = await readTogether(act, [
+    () => openAll(act, [...people.keys()]),
+    () => findBarred(act, query, (kode) => FOR_PEOPLE.includes(kode)),
+  ])
+  const barred = Map.groupBy(bars, ({ id }) => id)
   const programsOf = (id: string, isPersonal: boolean): string[] =>
     (barred.get(id) ?? []).filter((one) => one.isPersonal === isPersonal).map(({ program }) => program)
   return [...people].map(([individu_id, { keluarga_id, kode_kabkota, records }]) => ({

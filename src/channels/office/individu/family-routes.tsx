@@ -18,7 +18,7 @@ import {
 } from '../../../records/individu/public.ts'
 import { addPage, type Shown } from '../../../platform/http/add-page.ts'
 import { readTogether } from '../../../platform/db/read-together.ts'
-import { type Section } from '../../../core/perkara/look.ts'
+import type { Section } from '../../../core/perkara/look.ts'
 import type { OfficeDeps } from '../frame/office.ts'
 import { type FamilyAct, findFamilyActs } from '../../../administration/loket/family-acts.ts'
 import { type Aid, findAid, formatAidLines, listAidLines } from '../../../administration/loket/family-aid.ts'

@@ -193,9 +193,11 @@ async function lookReported(
   act: Act,
   person: Person,
 ): Promise<{ report: GoneReport | undefined; answers: Section[] }> {
-  const report = await findOwnReport(act, person)
-  const answers = isVillageRegister(act) ? [] : await lookAnswers(act, person, report?.hal === 'meninggal')
-  return { report, answers }
+  const answer = async (isReportedDead: boolean): Promise<Section[]> =>
+    isVillageRegister(act) ? [] : lookAnswers(act, person, isReportedDead)
+  // hardly anybody is reported, so the answers don't wait for that
+  const [report, answers] = await readTogether(act, [() => findOwnReport(act, person), () => answer(false)])
+  return { report, answers: report?.hal === 'meninggal' ? await answer(true) : answers }
 }
 
 async function lookWarnings(act: Act, person: Person): Promise<Section[]> {
