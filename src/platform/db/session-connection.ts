@@ -2,7 +2,7 @@
 import { CompiledQuery, type DatabaseConnection, type QueryResult } from 'kysely'
 import pg from 'pg'
 import { isKnownCitus, routeScope } from './citus.ts'
-import { type Layer, readLayers, saveSession, type Settings } from './session.ts'
+import { type Layer, flattenSession, saveSession, type Settings } from './session.ts'
 import { markKeeps } from './statements/plan-once.ts'
 import type { Tx } from './transaction.ts'
 
@@ -68,12 +68,12 @@ export class SessionConnection implements DatabaseConnection {
   /** The reading of a setting that has to be restored for this statement. */
   #findAwaited(): Promise<unknown> | undefined {
     for (const [name, usual] of this.#usual)
-      if (typeof usual !== 'string' && !(name in readLayers(this.#tx).values)) return usual
+      if (typeof usual !== 'string' && !(name in flattenSession(this.#tx).values)) return usual
     return undefined
   }
 
   #sendValues(): Promise<unknown> | undefined {
-    const layer = readLayers(this.#tx)
+    const layer = flattenSession(this.#tx)
     const route = isKnownCitus() ? routeScope(this.#tx) : ''
     if (layer === this.#sent && route === this.#route) return undefined
     this.#sent = layer

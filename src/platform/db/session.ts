@@ -32,11 +32,11 @@ export function beginSession(tx: Tx): void {
 
 /** The values that hold now. */
 export function readSession(tx: Tx): Settings {
-  return readLayers(tx).values
+  return flattenSession(tx).values
 }
 
 /** The same, with what the planner profile keeps. It returns the same object until something changes. */
-export function readLayers(tx: Tx): Layer {
+export function flattenSession(tx: Tx): Layer {
   return flattened.getOrInsertComputed(sessionOf(tx).stack, flatten)
 }
 
