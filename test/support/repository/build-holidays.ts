@@ -3,8 +3,6 @@ import Holidays from 'date-holidays'
 
 /** The library's table of the Islamic calendar ends in 2077. */
 const [FIRST_YEAR, LAST_YEAR] = [2022, 2076]
-/** By their rule, the days that the library names wrongly. */
-const NAMES: Readonly<Record<string, string>> = { '27 Rajab': 'Isra Mikraj Nabi Muhammad' }
 
 /**
  * Indonesia's public holidays of a year, as lines of data/hari-libur.tsv. The library has every country and 47 MB, so only
@@ -12,9 +10,7 @@ const NAMES: Readonly<Record<string, string>> = { '27 Rajab': 'Isra Mikraj Nabi 
  */
 export function buildHolidays(year: number): string[] {
   const calendar = new Holidays('ID', { languages: ['id'], types: ['public'] })
-  return calendar
-    .getHolidays(year)
-    .map(({ date, rule, name }) => `${date.slice(0, 10)}\t${NAMES[rule] ?? name}`)
+  return calendar.getHolidays(year).map(({ date, name }) => `${date.slice(0, 10)}\t${name}`)
 }
 
 if (import.meta.main) {
