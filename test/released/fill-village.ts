@@ -25,7 +25,7 @@ export async function installVillage(folder: string, env: OldRegister['env']): P
   return { env, tokens: {}, screen: stdout }
 }
 
-/** Imports OpenSID's residents, pays a round of BLT, and leaves a proposal at each status. Returns lines with tickets. */
+/** Imports OpenSID's residents, pays a round of BLT, and leaves a proposal at each status and each kind of request. Returns lines with tickets. */
 export async function leaveVillageOpen(site: Site, screen: string): Promise<string> {
   await turnTo(site, BEGUN)
   const [sri, sugeng] = [new VillageBrowser(site, 'sri'), new VillageBrowser(site, 'sugeng')]
@@ -38,14 +38,24 @@ export async function leaveVillageOpen(site: Site, screen: string): Promise<stri
   const tickets = []
   // a step takes every proposal that waits for it, so the first one gets furthest
   for (const [at, individu_id] of people.slice(-3).entries()) {
-    const receipt = await sri.send(`/petugas/individu/proposeKeluarga?individu_id=${individu_id}`)
-    const [, tiket, pin] =
-      /Tiket (\w+), PIN (\d+)/.exec(receipt.replaceAll(/<[^>]*>/g, '')) ?? assert.fail(receipt)
-    tickets.push(`tiket ${tiket} PIN ${pin}`)
+    tickets.push(await fileRequest(sri, 'proposeKeluarga', individu_id))
     for (const step of Object.values(VILLAGE_STEPS).slice(0, 2 - at)) await step(site, sri)
   }
+  const [unranked = '', sick = ''] = people.slice(BLT_RECIPIENTS)
+  tickets.push(
+    await fileRequest(sri, 'requestDesil', unranked),
+    await fileRequest(sri, 'requestBpjs', sick, { anggota_bpjs: sick, perlu_berobat: 'ya' }),
+  )
   await site.settle()
   return tickets.join('\n')
+}
+
+/** Returns a line with the receipt's ticket. */
+async function fileRequest(sri: VillageBrowser, tindakan: string, individu_id: string, typed = {}) {
+  const receipt = await sri.send(`/petugas/individu/${tindakan}?individu_id=${individu_id}`, typed)
+  const [, tiket, pin] =
+    /Tiket (\w+), PIN (\d+)/.exec(receipt.replaceAll(/<[^>]*>/g, '')) ?? assert.fail(receipt)
+  return `tiket ${tiket} PIN ${pin}`
 }
 
 /** What the operator does next with the proposals of a status. */
@@ -114,7 +124,8 @@ async function decreeBlt(
   await sri.send('/petugas/anggaran/createAnggaran', Object.fromEntries(typed))
   const [anggaran_id = ''] = await lookUp(site, 'select anggaran_id from anggaran')
   const actOf = (tindakan: string) => `/petugas/anggaran/${tindakan}?anggaran_id=${anggaran_id}`
-  await sri.post(actOf('addPenerima'), { peristiwa_id: randomUUID(), anggaran_id, calon_dipilih })
+  const chosen = { anggaran_id, calon_dipilih, kriteria_blt: 'kehilangan_nafkah' }
+  await sri.post(actOf('addPenerima'), { peristiwa_id: randomUUID(), ...chosen })
   await sri.send(actOf('freezeKeputusan'))
   const peristiwa_id = randomUUID()
   const decree = { nomor_sk: '141/01/2026', tanggal_sk: BEGUN, tanggal_musdes: BEGUN }

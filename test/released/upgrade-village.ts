@@ -22,6 +22,8 @@ export async function upgradeVillage(t: TestContext, kept: Kept): Promise<void> 
     const readBlt = () => read(browser.open(`/petugas/program/${program}`))
     const paid = (rounds: number) => `Tersalur Rp${(rounds * BLT_RECIPIENTS * 300_000).toLocaleString('id')}`
     assert.match(await readBlt(), new RegExp(paid(1)))
+    const kriteria = kept.name === '0.13.0' ? 'Belum dicatat' : 'Kehilangan mata pencaharian'
+    assert.equal((await readBlt()).split(`Kriteria: ${kriteria}`).length - 1, BLT_RECIPIENTS)
     await payRound(site, browser, 2)
     assert.match(await readBlt(), new RegExp(paid(2)))
 
@@ -30,7 +32,7 @@ export async function upgradeVillage(t: TestContext, kept: Kept): Promise<void> 
     for (const step of Object.values(VILLAGE_STEPS)) await step(site, browser)
     assert.deepEqual(await findOpenCases(site), [])
     const tickets = [...old.screen.matchAll(/tiket (\w+) PIN (\d+)/g)]
-    assert.equal(tickets.length, new Set(waiting).size)
+    assert.ok(tickets.length >= new Set(waiting).size)
     for (const [, tiket = '', pin = ''] of tickets)
       assert.match(await browser.open('/kasus', { tiket, pin }), /Desa sudah mengetik usulan ini/)
   })
