@@ -2,6 +2,7 @@ import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { type BatchRow, dueAfter } from '../../core/work/work.ts'
 import { isFamilyAid } from '../../intake/impor/public.ts'
+import { byIdsSql } from '../../platform/db/statements/by-ids.ts'
 import { uuids } from '../../platform/db/uuids.ts'
 import { isShownTo } from '../../core/perkara/case-team.ts'
 import { IS_HELPED, IS_UNPROTECTED, LACKS_NIK } from '../../records/padan/public.ts'
@@ -146,18 +147,16 @@ async function findFaulty(
   const lastAdultBirth = lastPayeeBirth(periodeOf(act.now))
   // the job searches for every case team
   const isShown = act.actor.peran === 'sistem' ? sql`true` : isShownTo(act)
+  const asked = sql`array(select unnest(${uuids(people)}) union select individu_id from tertahan
+    union select individu_id from anggota_keluarga where keluarga_id = any (${uuids(families)}) and ${here} and sampai is null)`
   const { rows } = await sql<Faulty>`
     with tertahan as (select individu_id, min(tenggat) as tenggat ${held} group by individu_id),
     keliru as materialized (
       select i.individu_id, ${LACKS_NIK} and not ${IS_HELPED} as tanpa_nik, n.kode,
         case when n.tenggat is not null then t.tenggat end as tenggat,
         n.tenggat is not null and n.kode && ${Object.keys(WAITS_FOR)}::text[] as ditunggu
-      from individu i left join tertahan t using (individu_id)
-      left join anomali_individu n on n.individu_id = i.individu_id and n.kode_kabkota = i.kode_kabkota
-      where i.${here} and i.individu_id = any (${uuids(people)} || array(
-        select individu_id from tertahan
-        union all
-        select individu_id from anggota_keluarga where keluarga_id = any (${uuids(families)}) and ${here} and sampai is null)))
+      from ${byIdsSql('individu', 'individu_id', asked, kode_kabkota)} i left join tertahan t using (individu_id)
+      left join anomali_individu n on n.individu_id = i.individu_id and n.kode_kabkota = i.kode_kabkota)
     select i.individu_id, coalesce(a.keluarga_id, i.individu_id) as keluarga_id, k.tenggat, k.tanpa_nik as "lacksNik",
       ${IS_UNPROTECTED} as "isPlain", i.kode_desa, i.sumber = 'impor' as "isImported",
       coalesce(k.kode, '{}') as kode,

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { after, beforeEach, test } from 'node:test'
+import { sql } from 'kysely'
 import { createTestDatabase } from '../../../test/support/database.ts'
 import { createOfficeClient } from '../../../test/support/office-client.ts'
 import { readMenuCount } from '../../../test/support/pages/inbox.ts'
@@ -28,6 +29,7 @@ import { readStoredTotals, TOTALS_JOB } from '../../measures/bnba/stored-totals.
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { referPeople } from '../../records/padan/public.ts'
 import { BLOCKED_JOB, storeBlocked } from '../perbaikan/blocked-store.ts'
+import { findBlocked } from '../perbaikan/find-blocked.ts'
 import { digestOf, findReferable } from '../perbaikan/refer-blocked.ts'
 import { readMatters } from './matters.ts'
 
@@ -108,6 +110,18 @@ test('a newly blocked payee is found by the job’s next search, or by the page 
     await letMinutesPass()
     assert.equal(await isBlocked('Bu Lambat'), isFound)
   }
+})
+
+test('checking the stored people again does not read everybody', async () => {
+  const some = people.slice(-50).map(({ individu_id }) => individu_id)
+  const count = sql<{ n: number }>`
+    select (seq_tup_read + idx_tup_fetch)::int as n from pg_stat_xact_user_tables where relname = 'individu'`
+  await act(regency, 'budi', async (own) => {
+    const [before] = (await count.execute(own.tx)).rows
+    await findBlocked(own, '3201', some)
+    const [now] = (await count.execute(own.tx)).rows
+    assert.ok(before && now && now.n - before.n < people.length / 2, `${before?.n} → ${now?.n} rows`)
+  })
 })
 
 test('a large regency’s totals are counted as soon as its lists are rebuilt', async () => {
