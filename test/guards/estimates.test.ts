@@ -5,6 +5,7 @@ import { withPlan } from '../../src/platform/db/plans.ts'
 import { firstIdSql } from '../../src/platform/db/statements/by-ids.ts'
 import { createTestDatabase } from '../support/database.ts'
 import { act, createRegency } from '../support/regency.ts'
+import { listFiles, readSource } from '../support/repository/source.ts'
 
 const testDb = await createTestDatabase({ hasRealPlans: true })
 after(() => testDb.close())
@@ -43,6 +44,14 @@ test('under its row policies a person is found in the index by the first of two 
     withPlan(own, 'indexOrder', () => query.execute(own.tx)),
   )
   assert.match(JSON.stringify(rows), /Index Cond: \(+individu_id = [^"]*digabung_ke/)
+})
+
+test('no query joins two arrays inside `= any`, which takes no index under a row policy', () => {
+  const joinsArrays = /= any \((?:[^()]|\((?:[^()]|\([^()]*\))*\))*\|\|/
+  assert.match('id = any (array(select f(a) from t) || b)', joinsArrays)
+  const sources = listFiles().filter((path) => /^src\/.*(?<!\.test)\.tsx?$/.test(path))
+  const found = sources.filter((path) => joinsArrays.test(readSource(path).text))
+  assert.deepEqual(found, [], 'write array(select unnest(a) union all …)')
 })
 
 test('a session has no region and no companion until it names one', async () => {

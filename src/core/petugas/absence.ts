@@ -58,7 +58,7 @@ export function visitorSql(
 export function isOwnVisitSql({ actor }: Pick<Act, 'actor'>): RawBuilder<boolean> {
   const own = sql`${actor.petugas_id}::uuid`
   if (actor.peran !== 'petugas_lapangan') return sql`(k.hasil is null and k.pengunjung_id = ${own})`
-  return sql`(k.hasil is null and k.pengunjung_id = any (array(select c.petugas_id from ${AWAY} c) || ${own})
+  return sql`(k.hasil is null and k.pengunjung_id = any (array(select c.petugas_id from ${AWAY} c union all select ${own}))
     and ${own} in (k.pengunjung_id, coalesce(${visitorSql(sql`k.pengunjung_id`, sql`k.kode_desa`)}, ${own})))`
 }
 

@@ -115,7 +115,8 @@ async function readMonth(
     select alasan from (${listLinesSql(kode_kabkota)}) l
     where program = ${program} and periode = ${periode}
       and (${!isPersonal} or individu_id = ${individu_id})
-      and holder_id = any (array[${individu_id}, ${keluarga_id}]::uuid[] || array(select keluarga_id from anggota_keluarga
+      and holder_id = any (array(select unnest(array[${individu_id}, ${keluarga_id}]::uuid[])
+        union all select keluarga_id from anggota_keluarga
         where individu_id = ${individu_id} and kode_kabkota = ${kode_kabkota} and sampai is null))`.execute(
     tx,
   )

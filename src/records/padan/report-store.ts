@@ -37,8 +37,8 @@ const stand = ({ kode_kabkota, sampai }: Section) => sql`
     on g.akar = i.individu_id
   left join lateral (
     select p.status, p.kolom_beda from pemadanan p
-    where p.individu_id = any (i.individu_id || g.ids) and p.kode_kabkota = ${kode_kabkota} and p.waktu < ${sampai}
-      and p.sumber <> ${OLD_SOURCE}
+    where p.individu_id = any (array(select i.individu_id union all select unnest(g.ids)))
+      and p.kode_kabkota = ${kode_kabkota} and p.waktu < ${sampai} and p.sumber <> ${OLD_SOURCE}
     order by p.individu_id = i.individu_id desc, p.waktu desc, p.pemadanan_id desc limit 1) t on true
   where i.kode_kabkota = ${kode_kabkota} and i.kode_desa >= ${`${kode_kabkota}000000`}
     and i.kode_desa <= ${`${kode_kabkota}999999`} and least(i.created_at, g.created_at) < ${sampai}

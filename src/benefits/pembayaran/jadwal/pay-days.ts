@@ -94,7 +94,8 @@ async function findMembers({ tx }: Act, kode_kabkota: string, readers: readonly 
     select i.individu_id, coalesce(a.keluarga_id, i.individu_id) as keluarga_id, i.kode_desa from individu i
     left join anggota_keluarga a on a.individu_id = i.individu_id and a.kode_kabkota = i.kode_kabkota and a.sampai is null
     where i.kode_kabkota = ${kode_kabkota} and i.protection_level = 'biasa' and i.status_hidup = 'hidup' and i.digabung_ke is null
-      and i.individu_id = any (${readers}::uuid[] || array(select individu_id from ${current} and keluarga_id = any (${families})))
+      and i.individu_id = any (array(select unnest(${readers}::uuid[])
+        union all select individu_id from ${current} and keluarga_id = any (${families})))
     order by i.individu_id`.execute(tx)
   return rows
 }

@@ -37,7 +37,7 @@ export async function findTakers(
     join (${listPlacesSql(kode_kabkota)}) b
       on b.kode_kabkota = t.kode_kabkota and b.program = t.program and b.periode = t.periode
     where t.kode_kabkota = ${kode_kabkota} and b.individu_id = any (${records}::uuid[])
-      and b.holder_id = any (${records}::uuid[] || array(select a.keluarga_id from anggota_keluarga a
+      and b.holder_id = any (array(select unnest(${records}::uuid[]) union all select a.keluarga_id from anggota_keluarga a
         where a.individu_id = any (${records}::uuid[]) and a.kode_kabkota = ${kode_kabkota}))
       and starts_with(b.kode_desa, t.wilayah)
       and not t.tercatat and (t.isi_daftar <> 'dilindungi' or ${isSealed}) and t.isi_daftar not like 'susulan%'

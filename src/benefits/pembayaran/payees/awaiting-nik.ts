@@ -48,7 +48,7 @@ async function findMembersWithoutNik(
   const { rows } = await sql<{ individu_id: string }>`
     select individu_id from individu
     where kode_kabkota = ${kode_kabkota} and nik_bi is null and status_hidup = 'hidup' and protection_level = 'biasa'
-      and digabung_ke is null and individu_id = any (${ids}::uuid[] || array(
+      and digabung_ke is null and individu_id = any (array(select unnest(${ids}::uuid[]) union all
         select individu_id from anggota_keluarga
         where keluarga_id = any (${ids}::uuid[]) and kode_kabkota = ${kode_kabkota} and sampai is null))`.execute(
     tx,

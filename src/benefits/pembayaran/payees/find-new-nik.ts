@@ -17,7 +17,8 @@ export async function findPayeesWithNewNik(act: Act, part: Part): Promise<string
   const confirmed = await findRenamed(act, { kode_kabkota, since, until: act.now })
   const { rows } = await sql<{ individu_id: string }>`
     select distinct individu_id from hak
-    where kode_kabkota = ${kode_kabkota} and program = ${program} and individu_id = any (${confirmed}::uuid[] || array(
+    where kode_kabkota = ${kode_kabkota} and program = ${program} and individu_id = any (array(
+      select unnest(${confirmed}::uuid[]) union all
       select individu_id from individu_versi where kode_kabkota = ${kode_kabkota} and created_at > ${since}))`.execute(
     act.tx,
   )

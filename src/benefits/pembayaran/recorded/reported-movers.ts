@@ -14,7 +14,8 @@ export async function placeBesideReport(act: Act, owed: Owed, { id, kode_kabkota
   const members = sql`select individu_id from anggota_keluarga where kode_kabkota = ${kode_kabkota} and keluarga_id = ${id}`
   const { rows } = await sql<Pick<Owed, 'individu_id' | 'kode_desa'>>`
     select individu_id, kode_desa from individu
-    where kode_kabkota = ${kode_kabkota} and pindah_id is not null and individu_id = any (${id}::uuid || array(${members}))
+    where kode_kabkota = ${kode_kabkota} and pindah_id is not null
+      and individu_id = any (array(select ${id}::uuid union all ${members}))
       and not exists (${members} and sampai is null)
     order by tanggal_lahir, individu_id limit 1`.execute(act.tx)
   const [mover] = rows

@@ -47,7 +47,8 @@ export async function findLines(
       union all select periode, waktu, program, kode_kabkota from daftar_daerah where kode_kabkota = ${kode_kabkota}) p
       on p.periode = b.periode and p.kode_kabkota = b.kode_kabkota and coalesce(p.program, b.program) = b.program
     where b.kode_kabkota = ${kode_kabkota} and b.program = any (${programs.map((row) => row.program)}::text[])
-      and b.keluarga_id = any (${individu_ids}::uuid[] || array(select keluarga_id from keluarga_mereka)) and p.periode >= ${since}
+      and b.keluarga_id = any (array(select unnest(${individu_ids}::uuid[]) union all select keluarga_id from keluarga_mereka))
+      and p.periode >= ${since}
       and (b.individu_id = any (${individu_ids}::uuid[]) or exists (
         select from keluarga_mereka k where k.keluarga_id = b.keluarga_id
           and (p.waktu at time zone 'Asia/Jakarta')::date >= k.dari

@@ -18,7 +18,7 @@ export async function findGroupPeople(
   const { rows } = await sql<GroupPerson>`
     select i.individu_id, a.keluarga_id, i.protection_level = 'tersegel' as "isSealed" from individu i
     left join anggota_keluarga a on a.individu_id = i.individu_id and a.kode_kabkota = i.kode_kabkota and a.sampai is null
-    where i.kode_kabkota = ${kode_kabkota} and i.individu_id = any (${ids}::uuid[] || array(
+    where i.kode_kabkota = ${kode_kabkota} and i.individu_id = any (array(select unnest(${ids}::uuid[]) union all
       select m.individu_id from anggota_keluarga m
       where m.keluarga_id = any (${ids}::uuid[]) and m.kode_kabkota = ${kode_kabkota} and m.sampai is null))
     order by "isSealed" desc, ${relationOrderSql()} desc, i.tanggal_lahir desc, i.individu_id`.execute(tx)

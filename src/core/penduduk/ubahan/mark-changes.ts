@@ -131,6 +131,6 @@ function linedSql(kode_kabkota: string, families: readonly OfFamily[]): RawBuild
   return sql`
     select keluarga_id from penetapan_butir
     where kode_kabkota = ${kode_kabkota} and periode = any (array(select max(n.periode) ${lists}))
-      and program = any (array['DTKS'] || array(select n.program ${lists}))
+      and program = any (array(select 'DTKS' union all select n.program ${lists}))
       and keluarga_id = any (${families.map(({ keluarga_id }) => keluarga_id)}::uuid[])`
 }

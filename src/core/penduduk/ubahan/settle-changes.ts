@@ -84,7 +84,7 @@ async function findMarks(
       where i.individu_id = u.individu_id and i.kode_kabkota = ${kode_kabkota}) is not null as "isListed"
     from ubahan u
     where u.kode_kabkota = ${kode_kabkota} and ${which}
-      and u.tentang_id = any (${keluargaIds}::uuid[] || array(select a.individu_id from anggota_keluarga a
+      and u.tentang_id = any (array(select unnest(${keluargaIds}::uuid[]) union all select a.individu_id from anggota_keluarga a
         where a.keluarga_id = any (${keluargaIds}::uuid[]) and a.kode_kabkota = ${kode_kabkota} and a.sampai is null))
     order by u.n`.execute(tx)
   return rows
