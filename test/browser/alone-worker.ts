@@ -7,6 +7,7 @@ import { readConfig } from '../../src/main/settings/config.ts'
 import { createJobs } from '../../src/main/assembly/job-list.ts'
 import { openSetara } from '../../src/main/assembly/setara.ts'
 import { readSettings } from '../../src/main/settings/settings-file.ts'
+import { Presence } from '../../src/main/worker/worker-presence.ts'
 import { taskListOf } from '../../src/main/worker/worker.ts'
 import { drainQueue } from '../support/operation/queue.ts'
 
@@ -23,6 +24,9 @@ const setara = await openSetara(readConfig(readSettings(process.env)))
 const owner = new pg.Client(setara.urls.setara_migrasi)
 await owner.connect()
 const jobs = createJobs(setara)
+// the guide's pictures show a register whose jobs run; a presence has a timer, so tests do without
+const presence =
+  process.env.SETARA_PICTURES === 'ya' ? new Presence(setara.urls.setara_pekerja, `uji ${process.pid}`) : null
 
 async function obey({ day, minute = 0, jobs: which }: Order): Promise<void> {
   if (day !== undefined) {
@@ -42,5 +46,6 @@ process.on('message', (order: Order) => {
 })
 process.send?.('')
 await once(process, 'disconnect')
+await presence?.stop()
 await owner.end()
 await setara.close()
