@@ -7,6 +7,7 @@ import { findPenerima, lastPayeeBirth } from '../../core/penduduk/penerima.ts'
 import { FOR_PEOPLE } from '../../core/aturan/load-programs.ts'
 import { isPaidByNik } from '../../core/aturan/paid-by-nik.ts'
 import { periodeOf } from '../../core/periode/wib.ts'
+import { isWithin } from '../../core/perkara/queue/queue-store.ts'
 import { LACKS_NIK } from '../../records/padan/public.ts'
 
 /** Somebody without a NIK, on whom their own or their family's payment may depend. */
@@ -76,7 +77,7 @@ async function keepPaidThemselves(
 
 /** Most of them live with a head who has a NIK and is paid, so that their family's aid need not be read. */
 async function findPeopleWithoutNik(
-  { tx, now }: Act,
+  { tx, now, actor }: Act,
   kode_kabkota: string,
   only: readonly string[] | undefined,
 ): Promise<(Member & { mayBePayee: boolean })[]> {
@@ -89,6 +90,7 @@ async function findPeopleWithoutNik(
     with tanpa_nik as materialized (
       select i.individu_id from individu i
       where i.${here} and ${LACKS_NIK} and i.status_hidup = 'hidup' and i.digabung_ke is null
+        and ${actor.desa === '' ? sql`true` : isWithin(actor.tugas, 'i')}
         ${only ? sql`and i.individu_id = any (${uuidArray(only)})` : sql``}),
     anggota as materialized (
       select individu_id, keluarga_id, hubungan_keluarga from anggota_keluarga

@@ -111,11 +111,11 @@ async function probePhases(
     .filter(([phase]) => isAsked(phase))
     .map(
       ([phase, holds]) =>
-        sql`(select ${sql.lit(phase)} as phase from ${casesSql(act, list, whose)} and ${holds}
-          order by p.status, p.tenggat limit 1)`,
+        sql`(select ${sql.lit(phase)} as phase from ${casesSql(act, list, whose)} and ${holds} limit 1)`,
     )
   if (probes.length === 0) return new Set()
-  const rows = await readAs(act, whose, sql<{ phase: Phase }>`${sql.join(probes, sql` union all `)}`)
+  const query = sql<{ phase: Phase }>`${sql.join(probes, sql` union all `)}`
+  const rows = await withPlan(act, 'byKeys', () => readAs(act, whose, query))
   return new Set(rows.map(({ phase }) => phase))
 }
 
