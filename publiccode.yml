@@ -1,7 +1,7 @@
 # Describes this program for catalogues of public software: https://yml.publiccode.tools
 publiccodeYmlVersion: "0.4"
 name: Setara
-softwareVersion: 0.13.0
+softwareVersion: 0.14.0
 platforms:
   - web
   - linux
