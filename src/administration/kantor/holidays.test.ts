@@ -108,6 +108,11 @@ test('the jobs that look after people set no deadline in Idul Fitri', async () =
 
 test('the page names each day’s decree, and warns of a year that has none', async () => {
   const read = async () => (await ask('agus', 'GET', '/petugas/hari_libur')).body
+  // as 0.13.0 estimated it
+  await testDb.owner.query(
+    `insert into hari_libur (peristiwa_id, tanggal, kode_wilayah, libur, nama) values ($1, '2027-05-16', '0000', true, 'Idul Adha')`,
+    [randomUUID()],
+  )
   assert.match(await read(), /17 Mei 2027[^]*?Idul Adha[^]*?1205\/2026/)
   assert.doesNotMatch(await read(), /16 Mei 2027|belum memuat SKB|Perkiraan program/)
   await testDb.setJam('2027-01-04T09:00:00+07:00')
