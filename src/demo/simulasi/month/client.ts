@@ -197,7 +197,7 @@ export class Officer {
     )
     while (run.tahap !== 'selesai') {
       const { impor_id, tahap } = run
-      if (tahap === 'ditolak') throw new MonthBroken(`${name}: ditolak`)
+      if (tahap === 'ditolak' || tahap === 'disusun') throw new MonthBroken(`${name}: ${tahap}`)
       if (tahap === 'ditinjau') await this.act('impor', 'approveImpor', name, { impor_id })
       await new Promise((resolve) => setTimeout(resolve, POLL_MS))
       run = await this.#json(`/impor/${run.impor_id}`)

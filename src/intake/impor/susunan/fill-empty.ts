@@ -8,6 +8,8 @@ import { guessSusunan } from './guess-susunan.ts'
 export function fillEmpty(asking: Asking): TableAnswers {
   const { guess, columns, kode_wilayah, tujuan } = asking
   const guessed = (asking.proposed ?? asking).susunan.kolom
+  // a file without rows lacks nothing
+  if (guess.columns.every(({ cells }) => cells.length === 0)) return {}
   const isEmpty = (at: number): boolean => guessed[at] !== '' && guess.columns[at]?.filled.length === 0
   const kolom = withPlaceNames(withoutEmpty(guessed, isEmpty, asking), asking)
   // further down, a long file may have its villages
