@@ -317,3 +317,11 @@ test('the answers about an import are as the API describes them', async () => {
     assertDescribed(schemaAt(describeImpor(), '/impor/{impor_id}', 'get', 'responses', '200'), state)
   }
 })
+
+test('a month without proposals is the template’s head alone, and asks no question', async () => {
+  // he works in the whole regency, so no village could be assumed
+  const { impor_id } = (await send(`${COLUMNS.join()}\r\n`, 'yanto')).json()
+  await drain()
+  const { tahap, jumlah } = (await get(`/impor/${impor_id}`, 'yanto')).json()
+  assert.deepEqual([tahap, jumlah], ['selesai', 0])
+})
