@@ -38,12 +38,11 @@ async function serve(
     const publik = createPublicParts(setara)
     const app = createSetaraApp(setara, publik)
     const code = await openFirstStart(setara, app)
-    if (switches.has('pengganti')) {
-      openModelIndividu()
-      await app.ready()
-      if (!(await untilNeeded())) return await app.close()
-    }
     if (setara.kode_desa) saveMemory()
+    // before the port is taken over from a dead process or the first start: nobody answers meanwhile
+    openModelIndividu()
+    await app.ready()
+    if (switches.has('pengganti') && !(await untilNeeded())) return await app.close()
     await distrustDerived(setara)
     await startHealthyHour(setara)
     await freePort?.()
