@@ -31,7 +31,7 @@ export const readImporWork: Work = defineWork('impor_dibaca', {
   waiting: ({
     actor,
   }) => sql`select ${dueAfterSql('created_at', 7)} as due, nama_berkas as subject from impor i
-    where (tahap = 'ditinjau' and (terdaftar_sejak is null or petugas_id <> ${actor.petugas_id})
+    where (tahap = 'ditinjau' and jumlah > 0 and (terdaftar_sejak is null or petugas_id <> ${actor.petugas_id})
       and (tujuan <> 'usulan' or petugas_id = ${actor.petugas_id})
       or tahap = 'disusun' and tujuan = 'usulan' and susunan ->> 'jenis' is not null and ${REGISTER_ROLES.includes(actor.peran)}::boolean)
       and not exists (select l.impor_id from impor l

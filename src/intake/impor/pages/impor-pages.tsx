@@ -384,7 +384,9 @@ function ApproveText({
   if (refused === jumlah && hasStoredNothing(impor) && !account?.unclear)
     return (
       <InsetText>
-        Tidak ada baris yang bisa disimpan dengan bacaan ini. Sebabnya ada di bawah.{' '}
+        {jumlah === 0
+          ? 'Dengan bacaan ini, berkasnya tidak memuat seorang pun. Tidak ada yang disimpan.'
+          : 'Tidak ada baris yang bisa disimpan dengan bacaan ini. Sebabnya ada di bawah.'}{' '}
         {mayReread && (
           <a class="govuk-link" href={`${IMPOR}/${impor_id}/kolom`}>
             Ubah cara berkas dibaca

@@ -17,6 +17,8 @@ import { hashWord } from '../../../core/table/table-words.ts'
 import { eraseIndividu } from '../../../records/individu/erasure/erase-individu.ts'
 import { lookHunian } from '../../../records/individu/hunian/look-hunian.ts'
 import { getFamily } from '../../../records/individu/keluarga/open-family.ts'
+import { readItems } from '../../../core/work/read-work.ts'
+import { readImporWork } from '../work.ts'
 import { continueImpor } from '../impor-jobs.ts'
 import { MOST_PEOPLE } from '../read/tally.ts'
 import { wordField } from './apply-answers.ts'
@@ -691,6 +693,17 @@ test('a reading that stores nothing says so on its sheet, before storing and aft
   assert.doesNotMatch(await sheet.page(), /Simpan ke register/)
   await sheet.finish()
   assert.match(await sheet.page(), /Keadaan Tidak ada baris yang disimpan/)
+})
+
+test('a file with only its headings says that it has nobody, and is no task', async () => {
+  const admin = await desk.officer('admin_kabkota')
+  const listTasks = () => runAct(desk.deps, admin, (act) => readItems(act, readImporWork))
+  const before = await listTasks()
+  const sheet = await openSheet(csvOf(tableOf(inventHeads(1)).slice(0, 1)))
+  await sheet.say({})
+  await sheet.check()
+  assert.match(await sheet.page(), /tidak memuat seorang pun/)
+  assert.deepEqual(await listTasks(), before)
 })
 
 test('a row without a decile is not counted as recorded, and known people lack nothing', async () => {
