@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { OFFICERS } from '../../src/demo/simulasi/month/officers.ts'
 import { IMPORTED, importPeople, listPeople, writePeople } from './people.ts'
-import { callAct, FIRST_DAY, KABKOTA, type Site, turnTo } from './site.ts'
+import { callAct, FIRST_DAY, KABKOTA, lookUp, type Site, turnTo } from './site.ts'
 import { printLetter } from './sign-letter.ts'
 import { STORIES } from './stories.ts'
 import { takeMove } from './take-move.ts'
@@ -29,15 +29,19 @@ export async function leaveCasesOpen(site: Site, screen: string): Promise<string
   return screen
 }
 
-/** Proposals from a file with a column of remarks. */
+/** A file of proposals that waits for an answer about its column of remarks. */
 async function leaveRemarked(site: Site): Promise<void> {
   const file = writePeople(site, IMPORTED + 10, ['janda', 'rumah bilik'])
-  const { code, stdout } = await site.runCommand([
+  const { stdout, stderr } = await site.runCommand([
     'impor',
     'usulan',
     file,
     '--petugas',
     OFFICERS.operator.nama,
   ])
-  assert.equal(code, 0, stdout)
+  assert.equal(
+    (await lookUp(site, `select impor_id from impor where tahap = 'disusun'`)).length,
+    1,
+    stdout + stderr,
+  )
 }
