@@ -338,10 +338,7 @@ export const OFFICE_INPUTS: Readonly<Record<string, Prepare>> = {
   }),
   async confirmImpor(at) {
     const impor_id = await imporOf({ ...at, periode: `${at.periode} dilihat` })
-    await at.regency.testDb.owner.query(
-      "update impor set tahap = 'ditinjau', jumlah = greatest(jumlah, 1) where impor_id = $1",
-      [impor_id],
-    )
+    await at.regency.testDb.owner.query("update impor set tahap = 'ditinjau' where impor_id = $1", [impor_id])
     return { impor_id }
   },
   async answerImpor({ regency }) {
